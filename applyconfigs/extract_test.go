@@ -12,9 +12,10 @@ import (
 	applicationv1alpha1ac "mycompany.io/application-operator/applyconfigs/application/v1alpha1"
 )
 
-// TestExtract checks that the schema behind the generated Extract functions matches the CRD. If it lacked a type, they
-// would fail; if it lacked a list's keys, they would return the items of other managers.
-func TestExtract(t *testing.T) {
+// TestExtractFunctionsReturnOnlyFieldsOfOneManager checks that the schema behind the generated Extract functions
+// matches the CRD. If it lacked a type, they would fail; if it lacked a list's keys, they would return the items of
+// other managers.
+func TestExtractFunctionsReturnOnlyFieldsOfOneManager(t *testing.T) {
 	const identity = "apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata: {name: web, namespace: shop}\n"
 	for _, c := range []struct {
 		name    string

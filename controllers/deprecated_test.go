@@ -32,7 +32,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-func TestDeprecatedOptions(t *testing.T) {
+func TestDeprecatedOptionsAreConvertedOrCauseAWarning(t *testing.T) {
 	scope := Scope{Namespaces: []string{"old"}}
 	for _, test := range []struct {
 		name       string
@@ -54,7 +54,7 @@ func TestDeprecatedOptions(t *testing.T) {
 	}
 }
 
-func TestDeprecatedSetupAgainstServer(t *testing.T) {
+func TestDeprecatedSetupWorksOnRealAPIServer(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs a real API server")
 	}
@@ -130,7 +130,7 @@ func TestDeprecatedSetupAgainstServer(t *testing.T) {
 	})
 }
 
-func TestDeprecatedLeaseCache(t *testing.T) {
+func TestDeprecatedLeaseCacheSelectsTheOperatorLease(t *testing.T) {
 	if got, want := LeaseCache().Namespaces[cache.AllNamespaces].FieldSelector.String(), "metadata.name="+v1alpha1.LeaseName; got != want {
 		t.Errorf("the cache selects %q, want %q", got, want)
 	}

@@ -29,7 +29,7 @@ func version(v string) func(*metav1.PartialObjectMetadata) {
 	return func(o *metav1.PartialObjectMetadata) { o.ResourceVersion = v }
 }
 
-func TestRelevantForeignUpdates(t *testing.T) {
+func TestOnlyRelevantUpdatesOfForeignObjectsTriggerReconcile(t *testing.T) {
 	type change = func(*metav1.PartialObjectMetadata)
 	for _, c := range []struct {
 		name          string

@@ -32,7 +32,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestControllerName(t *testing.T) {
+func TestControllerNameIsStable(t *testing.T) {
 	// Metrics, alerts and the reportingController of Events depend on this name.
 	if ControllerName != "application-operator" {
 		t.Errorf("the controller is called %q", ControllerName)
@@ -41,7 +41,7 @@ func TestControllerName(t *testing.T) {
 
 // The caches hold the operator's own children unchanged. A transform that dropped managedFields to save memory would
 // remove all information about ownership.
-func TestCacheByObject(t *testing.T) {
+func TestCachesHoldOwnChildrenUnchanged(t *testing.T) {
 	var kinds []string
 	for object, by := range CacheByObject() {
 		kind := reflect.TypeOf(object).Elem().Name()
@@ -69,7 +69,7 @@ func TestCacheByObject(t *testing.T) {
 }
 
 // An ordinary object is cached unchanged, because ownership is read from its managedFields.
-func TestStubOversized(t *testing.T) {
+func TestOnlyOversizedObjectsAreCachedAsStubs(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*appsv1.Deployment)
 		stub   bool
@@ -101,7 +101,7 @@ func TestStubOversized(t *testing.T) {
 	}
 }
 
-func TestServiceAccountOf(t *testing.T) {
+func TestServiceAccountIsReadFromToken(t *testing.T) {
 	token := func(subject string) string {
 		return "e30." + base64.RawURLEncoding.EncodeToString([]byte(`{"sub":"`+subject+`"}`)) + ".c2ln"
 	}
@@ -148,7 +148,7 @@ func identifiers(t *testing.T, folders ...string) []string {
 	return names
 }
 
-func TestControllerOptions(t *testing.T) {
+func TestControllerGetsWorkersTimeoutAndPriorityQueue(t *testing.T) {
 	got := Options{MaxConcurrentReconciles: 7, ReconciliationTimeout: time.Second}.forController(nil)
 	if got.MaxConcurrentReconciles != 14 || got.ReconciliationTimeout != time.Second {
 		t.Errorf("%d workers, timeout %s", got.MaxConcurrentReconciles, got.ReconciliationTimeout)
@@ -158,7 +158,7 @@ func TestControllerOptions(t *testing.T) {
 	}
 }
 
-func TestOptionsDefaults(t *testing.T) {
+func TestUnsetOptionsGetDefaults(t *testing.T) {
 	tuned := Options{
 		MaxConcurrentReconciles: 3, MinBackoff: time.Second, MaxBackoff: time.Hour,
 		WriteBudget: WriteBudget{Burst: 5, Interval: time.Second}, ReconciliationTimeout: time.Second,
@@ -188,7 +188,7 @@ func (r readiness) AddReadyzCheck(name string, check healthz.Checker) error {
 }
 
 // The operator is not ready until both caches have synced, because it reconciles nothing before that.
-func TestNotReadyBeforeCaches(t *testing.T) {
+func TestOperatorIsNotReadyUntilCachesHaveSynced(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := errors.Join(clientgoscheme.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)

@@ -12,8 +12,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestVerdicts checks that an Application may write only the objects that it controls or may adopt.
-func TestVerdicts(t *testing.T) {
+// TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt checks that an Application may write only the objects that
+// it controls or may adopt.
+func TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt(t *testing.T) {
 	app := fixture.App()
 	controlledBy := func(apiVersion, kind, name string) func(*appsv1.Deployment) {
 		return func(d *appsv1.Deployment) {
@@ -55,9 +56,9 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// TestObjections checks that a Deployment with the consent annotation is adopted only if the spec has its selector and
-// container name. Otherwise the reason names every field that must be set.
-func TestObjections(t *testing.T) {
+// TestAdoptionRequiresMatchingSelectorAndContainerName checks that a Deployment with the consent annotation is adopted
+// only if the spec has its selector and container name. Otherwise the reason names every field that must be set.
+func TestAdoptionRequiresMatchingSelectorAndContainerName(t *testing.T) {
 	liveSelector := &metav1.LabelSelector{MatchLabels: map[string]string{"run": "catalog"}}
 	live := &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Name: "web", Annotations: map[string]string{v1alpha1.AnnotationAdopt: "web"}},
@@ -99,9 +100,9 @@ func TestObjections(t *testing.T) {
 	}
 }
 
-// TestSelectorWithoutLabels checks that the verdict does not advise copying a selector without matchLabels, which an
-// Application cannot have.
-func TestSelectorWithoutLabels(t *testing.T) {
+// TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels checks that the verdict does not advise copying a selector
+// without matchLabels, which an Application cannot have.
+func TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels(t *testing.T) {
 	live := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "run", Operator: metav1.LabelSelectorOpExists}},
 	}}}

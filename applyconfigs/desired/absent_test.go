@@ -127,8 +127,9 @@ func TestSelectorMatchesPods(t *testing.T) {
 	}
 }
 
-// TestDeploymentError checks that the error for a value that cannot be encoded names the container and the Application.
-func TestDeploymentError(t *testing.T) {
+// TestEncodingErrorNamesContainerAndApplication checks that the error for a value that cannot be encoded names the
+// container and the Application.
+func TestEncodingErrorNamesContainerAndApplication(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{
 		Image: "i",
 		LivenessProbe: &corev1.Probe{ProbeHandler: corev1.ProbeHandler{

@@ -11,9 +11,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// TestEntryLimitIsInclusive checks that exactly partial.MaxEntries arguments and resources are accepted, and one more
-// is rejected.
-func TestEntryLimitIsInclusive(t *testing.T) {
+// TestSpecExactlyAtTheEntryLimitIsAccepted checks that exactly partial.MaxEntries arguments and resources are accepted,
+// and one more is rejected.
+func TestSpecExactlyAtTheEntryLimitIsAccepted(t *testing.T) {
 	for size, want := range map[int]int{partial.MaxEntries: 0, partial.MaxEntries + 1: 2} {
 		spec := v1alpha1.ApplicationSpec{Image: "web:1", Args: make([]string, size), Resources: &corev1.ResourceRequirements{Limits: corev1.ResourceList{}}}
 		for n := range size {

@@ -80,9 +80,9 @@ func TestFieldSetTwiceIsRejected(t *testing.T) {
 	}
 }
 
-// TestContradictions checks that mutually exclusive fields are rejected if one is a short field and the other is in a
-// partial object.
-func TestContradictions(t *testing.T) {
+// TestShortFieldThatContradictsPartialObjectIsRejected checks that mutually exclusive fields are rejected if one is a
+// short field and the other is in a partial object.
+func TestShortFieldThatContradictsPartialObjectIsRejected(t *testing.T) {
 	const container = `spec.deployment.spec.template.spec.containers[name="app"].`
 	for _, c := range []struct{ deployment, service, problem string }{
 		{inContainer("env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"), "",
@@ -105,8 +105,9 @@ func TestContradictions(t *testing.T) {
 	}
 }
 
-// TestReservedFields checks that a partial object cannot set a child's identity, status or other reserved fields.
-func TestReservedFields(t *testing.T) {
+// TestPartialObjectCannotSetReservedFields checks that a partial object cannot set a child's identity, status or other
+// reserved fields.
+func TestPartialObjectCannotSetReservedFields(t *testing.T) {
 	for _, manifest := range []string{
 		"{apiVersion: apps/v1}", "{kind: Deployment}", "{metadata: {name: a}}", "{metadata: {generateName: a}}", "{metadata: {namespace: a}}", "{metadata: {uid: a}}",
 		"{metadata: {ownerReferences: [{apiVersion: v1, kind: Pod, name: a, uid: a}]}}", "{metadata: {resourceVersion: '1'}}",
@@ -136,9 +137,9 @@ func TestReservedFields(t *testing.T) {
 	}
 }
 
-// TestReservedValues checks that a partial object may repeat the fixed value of a reserved field, as a pasted live
-// object does.
-func TestReservedValues(t *testing.T) {
+// TestPartialObjectMayRepeatFixedValueOfReservedField checks that a partial object may repeat the fixed value of a
+// reserved field, as a pasted live object does.
+func TestPartialObjectMayRepeatFixedValueOfReservedField(t *testing.T) {
 	for _, c := range []struct{ deployment, problem string }{
 		{"{metadata: {labels: {owner: application-operator}}}", ""},
 		{"{spec: {selector: {matchLabels: {app: web, owner: application-operator}}, template: {metadata: {labels: {app: web}}}}}", ""},
@@ -154,9 +155,9 @@ func TestReservedValues(t *testing.T) {
 	}
 }
 
-// TestIgnoredFields checks that fields that the API server would drop or overwrite are rejected. The operator would
-// otherwise apply them again in every reconcile.
-func TestIgnoredFields(t *testing.T) {
+// TestFieldsThatTheAPIServerIgnoresAreRejected checks that fields that the API server would drop or overwrite are
+// rejected. The operator would otherwise apply them again in every reconcile.
+func TestFieldsThatTheAPIServerIgnoresAreRejected(t *testing.T) {
 	const (
 		template = "spec.deployment.spec.template."
 		account  = template + "spec.serviceAccount: it is a deprecated alias of serviceAccountName, which has a different value and takes precedence: remove it"
@@ -221,8 +222,9 @@ func TestProblemsOfBothPartialsAreReported(t *testing.T) {
 	}
 }
 
-// TestWithoutPartials checks that an absent or empty partial object leaves the generated children unchanged.
-func TestWithoutPartials(t *testing.T) {
+// TestEmptyPartialObjectLeavesChildrenUnchanged checks that an absent or empty partial object leaves the generated
+// children unchanged.
+func TestEmptyPartialObjectLeavesChildrenUnchanged(t *testing.T) {
 	for name, app := range map[string]*v1alpha1.Application{
 		"absent":          everyShortField(),
 		"empty":           withPartials(t, everyShortField(), "{}", "{ }"),
@@ -258,7 +260,7 @@ func TestWithoutPartials(t *testing.T) {
 	}
 }
 
-func TestWithPartials(t *testing.T) {
+func TestPartialObjectsAreMergedIntoChildren(t *testing.T) {
 	app := withPartials(t, everyShortField(),
 		"{spec: {template: {spec: {containers: [{name: app, livenessProbe: {periodSeconds: 5}, resources: {limits: {memory: 1Gi}}}]}}}}", "{spec: {ports: [{name: more, port: 9090}]}}")
 	children, err := desired.ForApplication(childTypes, app)

@@ -68,8 +68,9 @@ spec:
 	}
 }
 
-// TestServicePorts checks the ports of the Service for combinations of spec.servicePort, spec.portName and spec.service.
-func TestServicePorts(t *testing.T) {
+// TestServicePortsFollowShortFieldsAndPartialService checks the ports of the Service for combinations of
+// spec.servicePort, spec.portName and spec.service.
+func TestServicePortsFollowShortFieldsAndPartialService(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		change  func(*v1alpha1.ApplicationSpec)
@@ -116,9 +117,9 @@ func TestServicePorts(t *testing.T) {
 	}
 }
 
-// TestReferencedPortNameDoesNotGiveWay checks that a port's default name gives way to other managers only if no probe
-// or hook refers to it.
-func TestReferencedPortNameDoesNotGiveWay(t *testing.T) {
+// TestReferencedPortNameIsNotYieldedToOtherManagers checks that a port's default name gives way to other managers only
+// if no probe or hook refers to it.
+func TestReferencedPortNameIsNotYieldedToOtherManagers(t *testing.T) {
 	for _, c := range []struct {
 		name, spec string
 		inUse      bool
@@ -157,9 +158,9 @@ func childrenOf(t *testing.T, app *v1alpha1.Application) (deployment, service ma
 	return toJSONMap(t, children.Deployment), toJSONMap(t, children.Service)
 }
 
-// TestDefaultsGiveWayToOtherManagers checks that other managers may change an operator default, unless the spec asks
-// for the field or another field depends on it.
-func TestDefaultsGiveWayToOtherManagers(t *testing.T) {
+// TestOperatorDefaultsAreYieldedToOtherManagers checks that other managers may change an operator default, unless the
+// spec asks for the field or another field depends on it.
+func TestOperatorDefaultsAreYieldedToOtherManagers(t *testing.T) {
 	const podLabel, portName = ".spec.template.metadata.labels.", `.spec.ports[port=8080,protocol="TCP"].name`
 	byName := &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelName: "web"}}
 	for _, c := range []struct {
@@ -188,9 +189,9 @@ func TestDefaultsGiveWayToOtherManagers(t *testing.T) {
 	}
 }
 
-// TestOwnLabels checks that OwnLabels omits the labels of the selector and the spec, because an orphaned child loses
-// every label that OwnLabels returns.
-func TestOwnLabels(t *testing.T) {
+// TestOwnLabelsOmitsLabelsOfSelectorAndSpec checks that OwnLabels omits the labels of the selector and the spec,
+// because an orphaned child loses every label that OwnLabels returns.
+func TestOwnLabelsOmitsLabelsOfSelectorAndSpec(t *testing.T) {
 	app := withPartials(t, everyShortField(), "metadata: {labels: {app.kubernetes.io/name: web}}", "metadata: {labels: {app.kubernetes.io/instance: web}}")
 	for kind, left := range map[*desired.Kind]string{desired.DeploymentKind: v1alpha1.LabelInstance, desired.ServiceKind: v1alpha1.LabelName} {
 		want := map[string]string{left: "web", v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue}

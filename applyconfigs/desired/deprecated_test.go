@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestDeprecatedSourceOf(t *testing.T) {
+func TestDeprecatedSourceOfMapsChildFieldToSpecField(t *testing.T) {
 	for field, want := range map[string]string{
 		`.spec.template.spec.containers[name="app"].image`: ".spec.image",
 		".spec.strategy.type":                              ".spec.deployment.spec.strategy.type",
@@ -24,7 +24,7 @@ func TestDeprecatedSourceOf(t *testing.T) {
 	}
 }
 
-func TestDeprecatedValidatePartials(t *testing.T) {
+func TestDeprecatedValidatePartialsReportsEachInvalidPartialObject(t *testing.T) {
 	app := fixture.PartialApp()
 	if problems := desired.ValidatePartials(childTypes, app); len(problems) > 0 {
 		t.Errorf("a valid spec has the problems %v", problems)
@@ -41,7 +41,7 @@ func TestDeprecatedValidatePartials(t *testing.T) {
 	}
 }
 
-func TestDeprecatedObjectionToSelector(t *testing.T) {
+func TestDeprecatedObjectionToSelectorReportsOnlyADifferentSelector(t *testing.T) {
 	standard := &metav1.LabelSelector{MatchLabels: v1alpha1.SelectorLabels("web")}
 	custom := &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "front"}}
 	for _, test := range []struct {

@@ -25,9 +25,9 @@ const (
 	serviceSuffix    = ".service.yaml"
 )
 
-// TestGolden compares the children of each testdata/NAME.input.yaml with NAME.deployment.yaml and NAME.service.yaml. An
-// Application without a Service has no service file.
-func TestGolden(t *testing.T) {
+// TestChildrenMatchGoldenFiles compares the children of each testdata/NAME.input.yaml with NAME.deployment.yaml and
+// NAME.service.yaml. An Application without a Service has no service file.
+func TestChildrenMatchGoldenFiles(t *testing.T) {
 	inputs, err := filepath.Glob(filepath.Join("testdata", "*"+inputSuffix))
 	if err != nil {
 		t.Fatal(err)
@@ -53,8 +53,9 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// TestGoldenCoversSpec checks that every field of the spec is set by an input other than everything.input.yaml.
-func TestGoldenCoversSpec(t *testing.T) {
+// TestGoldenFilesCoverEverySpecField checks that every field of the spec is set by an input other than
+// everything.input.yaml.
+func TestGoldenFilesCoverEverySpecField(t *testing.T) {
 	inputs, err := filepath.Glob(filepath.Join("testdata", "*"+inputSuffix))
 	if err != nil {
 		t.Fatal(err)

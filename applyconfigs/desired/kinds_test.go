@@ -5,8 +5,9 @@ import (
 	"testing"
 )
 
-// TestKinds checks that each kind has the right API version and Go type, and that New returns a new object each time.
-func TestKinds(t *testing.T) {
+// TestEachChildKindHasItsAPIVersionAndGoType checks that each kind has the right API version and Go type, and that New
+// returns a new object each time.
+func TestEachChildKindHasItsAPIVersionAndGoType(t *testing.T) {
 	for _, c := range []struct {
 		child   *Kind
 		kind    string

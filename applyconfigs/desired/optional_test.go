@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestSourcesOfOptionalChildren(t *testing.T) {
+func TestFieldsOfOptionalChildrenMapToSpecFields(t *testing.T) {
 	sources := desired.SourcesOf(readApplication(t, "optional.input.yaml"))
 	for _, c := range []struct {
 		kind, field, want string
@@ -31,7 +31,7 @@ func TestSourcesOfOptionalChildren(t *testing.T) {
 	}
 }
 
-func TestBudgetWarning(t *testing.T) {
+func TestDisruptionBudgetThatAllowsNoEvictionCausesWarning(t *testing.T) {
 	limit := func(text string) *intstr.IntOrString { return new(intstr.Parse(text)) }
 	for _, c := range []struct {
 		spec     policyv1.PodDisruptionBudgetSpec

@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestProperties checks the invariants of the generated children for many random specs.
-func TestProperties(t *testing.T) {
+// TestChildrenOfRandomSpecsSatisfyInvariants checks the invariants of the generated children for many random specs.
+func TestChildrenOfRandomSpecsSatisfyInvariants(t *testing.T) {
 	for seed := range uint64(200) {
 		if checkProperties(t, application(newSpecGenerator(seed).spec())); t.Failed() {
 			t.Fatalf("first failure with seed %d", seed)
@@ -22,7 +22,7 @@ func TestProperties(t *testing.T) {
 	}
 }
 
-// FuzzProperties runs the checks of TestProperties with further seeds.
+// FuzzProperties runs the checks of TestChildrenOfRandomSpecsSatisfyInvariants with further seeds.
 func FuzzProperties(f *testing.F) {
 	f.Add(uint64(1) << 40)
 	f.Fuzz(func(t *testing.T, seed uint64) { checkProperties(t, application(newSpecGenerator(seed).spec())) })

@@ -19,9 +19,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs"
 )
 
-// TestKeyedLists checks that the CRD declares the same keyed lists, with the same keys, in spec.deployment and
-// spec.service as Kubernetes does in a Deployment and a Service.
-func TestKeyedLists(t *testing.T) {
+// TestCRDDeclaresSameListKeysAsKubernetes checks that the CRD declares the same keyed lists, with the same keys, in
+// spec.deployment and spec.service as Kubernetes does in a Deployment and a Service.
+func TestCRDDeclaresSameListKeysAsKubernetes(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)

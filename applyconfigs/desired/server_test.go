@@ -38,9 +38,9 @@ var (
 	childTypes = applyconfigurations.NewTypeConverter(scheme.Scheme)
 )
 
-// TestPartialsAgainstServer checks that random partial objects are merged as a real API server merges them. For
-// comparison, a second manager applies the partial object over the operator's generated child.
-func TestPartialsAgainstServer(t *testing.T) {
+// TestPartialObjectsAreMergedAsByAPIServer checks that random partial objects are merged as a real API server merges
+// them. For comparison, a second manager applies the partial object over the operator's generated child.
+func TestPartialObjectsAreMergedAsByAPIServer(t *testing.T) {
 	s := startServer(t)
 	t.Run("empty values are up to date once applied", func(t *testing.T) {
 		checkEmptyValues(t, map[string]dynamic.ResourceInterface{

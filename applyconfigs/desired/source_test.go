@@ -81,9 +81,10 @@ var derived = []string{
 // computed are the fields of the spec from which fields of the children are computed rather than copied.
 var computed = []string{".spec.containerName", ".spec.port", ".spec.selector", ".spec.servicePort"}
 
-// TestSourceOfEveryField checks that each desired field of a child either has its value at the path that Sources.Of
-// returns, or is listed in derived. Conversely, each field of the spec must be the source of some field.
-func TestSourceOfEveryField(t *testing.T) {
+// TestEveryChildFieldComesFromSpecOrIsDerived checks that each desired field of a child either has its value at the
+// path that Sources.Of returns, or is listed in derived. Conversely, each field of the spec must be the source of some
+// field.
+func TestEveryChildFieldComesFromSpecOrIsDerived(t *testing.T) {
 	app, spec := maximalApplication(t)
 	children, err := desired.ForApplication(childTypes, app)
 	if err != nil {
@@ -132,15 +133,15 @@ func TestSourceOfEveryField(t *testing.T) {
 	}
 }
 
-// TestMaximalSetsEveryField checks that maximal sets every field of the spec, so that TestSourceOfEveryField covers new
-// fields.
-func TestMaximalSetsEveryField(t *testing.T) {
+// TestMaximalApplicationFixtureSetsEverySpecField checks that maximal sets every field of the spec, so that
+// TestEveryChildFieldComesFromSpecOrIsDerived covers new fields.
+func TestMaximalApplicationFixtureSetsEverySpecField(t *testing.T) {
 	app, _ := maximalApplication(t)
 	spec := reflect.ValueOf(app.Spec)
 	for i := range spec.NumField() {
 		switch name := spec.Type().Field(i).Name; name {
 		case "ConflictPolicy", "DeletionPolicy", "Paused": // no field of a child comes from these
-		case "ServiceName", "Autoscaling", "DisruptionBudget", "Route": // TestSourcesOfOptionalChildren covers the optional children
+		case "ServiceName", "Autoscaling", "DisruptionBudget", "Route": // TestFieldsOfOptionalChildrenMapToSpecFields covers the optional children
 		default:
 			if spec.Field(i).IsZero() {
 				t.Errorf("spec has no %s", name)
@@ -149,7 +150,7 @@ func TestMaximalSetsEveryField(t *testing.T) {
 	}
 }
 
-func TestSourceOf(t *testing.T) {
+func TestChildFieldsMapToTheirSpecFields(t *testing.T) {
 	const (
 		app   = `.spec.template.spec.containers[name="app"]`
 		proxy = `.spec.template.spec.containers[name="proxy"]`
@@ -212,8 +213,9 @@ func TestSourceOf(t *testing.T) {
 	}
 }
 
-// TestSourceOfPort checks that spec.port is removable only if no other field of the spec requires it.
-func TestSourceOfPort(t *testing.T) {
+// TestSpecPortIsRemovableOnlyIfNoOtherFieldRequiresIt checks that spec.port is removable only if no other field of the
+// spec requires it.
+func TestSpecPortIsRemovableOnlyIfNoOtherFieldRequiresIt(t *testing.T) {
 	path := fixture.Path(`.spec.template.spec.containers[name="app"].ports[containerPort=8080,protocol="TCP"]`)
 	for removable, spec := range map[bool][]v1alpha1.ApplicationSpec{
 		true:  {{}},
@@ -240,8 +242,9 @@ func TestSourceIgnoresEmptyPartialValue(t *testing.T) {
 	}
 }
 
-// TestToSet checks that ToSet returns a field of the spec only if setting it changes the child's field.
-func TestToSet(t *testing.T) {
+// TestToSetReturnsOnlySpecFieldsThatChangeTheChildField checks that ToSet returns a field of the spec only if setting
+// it changes the child's field.
+func TestToSetReturnsOnlySpecFieldsThatChangeTheChildField(t *testing.T) {
 	const target = `.spec.ports[port=8080,protocol="TCP"].targetPort`
 	sources := desired.SourcesOf(everyShortField())
 	for _, c := range []struct{ kind, path, want string }{

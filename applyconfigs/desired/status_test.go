@@ -25,8 +25,9 @@ func statusOf(t *testing.T, app *v1alpha1.Application, status *v1alpha1.Applicat
 	return toJSONMap(t, config)
 }
 
-// TestStatusRoundTrip fills every field of the status, at any depth, and expects each one in the apply configuration.
-func TestStatusRoundTrip(t *testing.T) {
+// TestStatusApplyConfigurationHasEveryStatusField fills every field of the status, at any depth, and expects each one
+// in the apply configuration.
+func TestStatusApplyConfigurationHasEveryStatusField(t *testing.T) {
 	status := &v1alpha1.ApplicationStatus{}
 	fill(reflect.ValueOf(status).Elem())
 	got := descend(t, statusOf(t, application(v1alpha1.ApplicationSpec{Image: "i"}), status), "status")

@@ -35,8 +35,9 @@ func TestNullQuantityIsDropped(t *testing.T) {
 	}
 }
 
-// TestNumericQuantities checks that quantities written as numbers are converted to canonical form, and are compared by value.
-func TestNumericQuantities(t *testing.T) {
+// TestNumericQuantitiesAreCanonicalizedAndComparedByValue checks that quantities written as numbers are converted to
+// canonical form, and are compared by value.
+func TestNumericQuantitiesAreCanonicalizedAndComparedByValue(t *testing.T) {
 	container := containerOf(t, application(specOf(t, "{image: a, resources: {requests: {cpu: 0.5, memory: 1e9}}}")))
 	if diff := cmp.Diff(map[string]any{"requests": map[string]any{"cpu": "500m", "memory": "1G"}}, container["resources"]); diff != "" {
 		t.Errorf("resources (-want +got):\n%s", diff)
@@ -67,8 +68,8 @@ func TestZeroProbeGracePeriodIsRejected(t *testing.T) {
 	}
 }
 
-// TestAnnotationsOfOtherProgramsGiveWay covers the annotations that come with a pasted live object.
-func TestAnnotationsOfOtherProgramsGiveWay(t *testing.T) {
+// TestAnnotationsThatOtherProgramsRewriteAreYielded covers the annotations that come with a pasted live object.
+func TestAnnotationsThatOtherProgramsRewriteAreYielded(t *testing.T) {
 	onObject := func(name string) (string, fieldpath.Path) {
 		return "{metadata: {annotations: {" + name + ": '1', mine: a}}}", fieldpath.MakePathOrDie("metadata", "annotations", name)
 	}

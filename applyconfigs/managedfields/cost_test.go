@@ -10,8 +10,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestCostOfManyManagers checks that AllFields scales linearly, because the API server does not limit the number of appliers.
-func TestCostOfManyManagers(t *testing.T) {
+// TestAllFieldsScalesLinearlyWithManagerCount checks that AllFields scales linearly, because the API server does not
+// limit the number of appliers.
+func TestAllFieldsScalesLinearlyWithManagerCount(t *testing.T) {
 	fixture.ExpectLinear(t, 1000, func(size int) func() *fieldpath.Set {
 		entries := make(managedfields.Entries, size)
 		for i := range entries {

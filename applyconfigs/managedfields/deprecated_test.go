@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-func TestDeprecatedFilters(t *testing.T) {
+func TestDeprecatedFiltersDetectWipedAndLegacyEntries(t *testing.T) {
 	update := func(name, subresource string) Entry {
 		return Entry{Manager: Manager{Name: name, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: subresource}}
 	}

@@ -18,7 +18,7 @@ const (
 	updated = metav1.ManagedFieldsOperationUpdate
 )
 
-func TestParse(t *testing.T) {
+func TestParseDecodesValidEntriesAndRejectsInvalidOnes(t *testing.T) {
 	withoutFields := entry("none", applied, "", "")
 	withoutFields.FieldsV1 = nil
 	withTime := entry("timed", updated, "", `{"f:spec":{"f:replicas":{}}}`)
@@ -112,7 +112,7 @@ func TestParseOrderIsStable(t *testing.T) {
 	}
 }
 
-func TestParseRepeatedIdentity(t *testing.T) {
+func TestParseKeepsLastOfEntriesWithSameIdentity(t *testing.T) {
 	version := func(e metav1.ManagedFieldsEntry, v string) metav1.ManagedFieldsEntry { e.APIVersion = v; return e }
 	managed := parseAll(t,
 		entry("a", updated, "", `{"f:first":{}}`),

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-func TestFieldsByManager(t *testing.T) {
+func TestSubresourceEntryCountsAsAnotherManager(t *testing.T) {
 	entries, err := Parse([]metav1.ManagedFieldsEntry{entry("a", updated, "", `{"f:main":{}}`), entry("a", updated, "scale", `{"f:scaled":{}}`)})
 	if err != nil {
 		t.Fatal(err)

@@ -24,7 +24,7 @@ func TestCountParts(t *testing.T) {
 	}
 }
 
-func TestCheckSize(t *testing.T) {
+func TestCheckSizeRejectsManagedFieldsBeyondTheLimit(t *testing.T) {
 	withParts := func(manager string, n int) metav1.ManagedFieldsEntry {
 		return entry(manager, updated, "", `{"v:[`+strings.Repeat("0,", n-2)+`0]":{}}`)
 	}
@@ -38,8 +38,9 @@ func TestCheckSize(t *testing.T) {
 	}
 }
 
-// TestCheckSizeOfPaths checks that a small entry is rejected if the list of its fields' full paths would be huge.
-func TestCheckSizeOfPaths(t *testing.T) {
+// TestCheckSizeRejectsSmallEntryWithHugePaths checks that a small entry is rejected if the list of its fields' full
+// paths would be huge.
+func TestCheckSizeRejectsSmallEntryWithHugePaths(t *testing.T) {
 	leaves := "{" + strings.Repeat(`"f:a":{},`, 10_000) + `"f:z":{}}`
 	variables := strings.Repeat(`"k:{\"name\":\"V12345\"}":{".":{},"f:name":{},"f:value":{}},`, 20_000) + `".":{}`
 	for name, tc := range map[string]struct {

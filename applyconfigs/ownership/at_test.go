@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-func TestIndexOf(t *testing.T) {
+func TestIndexOfFindsListItemByKey(t *testing.T) {
 	port := func(protocol string) fieldpath.PathElement {
 		return fieldpath.PathElement{Key: fieldpath.KeyByFields("port", int64(80), "protocol", protocol)}
 	}

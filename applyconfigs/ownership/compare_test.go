@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-func TestCompare(t *testing.T) {
+func TestCompareFindsDifferencesBetweenIntentAndLiveObject(t *testing.T) {
 	full := container("image: a, args: [x], env: [{name: A, value: x}, {name: B, value: v}], resources: {limits: {cpu: 1000m}}")
 	empty := container("env: [{name: A, value: ''}], workingDir: ''")
 	for name, tc := range map[string]struct {
@@ -230,7 +230,7 @@ func setEnv(content map[string]any, entries ...any) {
 }
 
 // A newer API server may return fields that this package's schema lacks. They must not affect the results.
-func TestUnknownFieldsOfOthers(t *testing.T) {
+func TestUnknownFieldsOfOtherManagersDoNotAffectResults(t *testing.T) {
 	typed := newHistory(t).apply(us.Name, container("image: a")).apply("gitops", "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("newer", applied, "",
 			`{"f:spec":{"f:later":{"f:on":{}},"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:later":{"k:{\"name\":\"x\"}":{".":{}}}}}}}}}`))
@@ -259,7 +259,7 @@ func TestUnknownFieldsOfOthers(t *testing.T) {
 }
 
 // Compare must accept a live list with a duplicate key, which the API server allows in some lists.
-func TestCompareWithRepeatedKeys(t *testing.T) {
+func TestCompareAcceptsLiveListWithDuplicateKeys(t *testing.T) {
 	config := container("image: a")
 	live := newHistory(t).apply(us.Name, config).live(func(d *appsv1.Deployment) {
 		d.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "A", Value: "1"}, {Name: "A", Value: "2"}}

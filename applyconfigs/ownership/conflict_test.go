@@ -36,7 +36,7 @@ func TestSortConflictsDoesNotModifyItsArgument(t *testing.T) {
 	wantEqual(t, "argument", given, []Conflict{{Field: ".b"}, {Field: ".a"}, {Field: ".a"}})
 }
 
-func TestConflictString(t *testing.T) {
+func TestConflictStringNamesFieldManagerAndOperation(t *testing.T) {
 	for want, c := range map[string]Conflict{
 		`.a ("ops \"night\" team" by Apply)`:                   {Field: ".a", Manager: `ops "night" team`, Operation: applied},
 		`.spec.replicas ("kubectl" by Update through "scale")`: {Field: ".spec.replicas", Manager: "kubectl", Operation: updated, Subresource: "scale", APIVersion: "apps/v1"},
@@ -46,7 +46,7 @@ func TestConflictString(t *testing.T) {
 	}
 }
 
-func TestIsFirmAndIsRepeated(t *testing.T) {
+func TestConflictsAreClassifiedByIsFirmAndIsRepeated(t *testing.T) {
 	const pod = ".spec.template.spec."
 	for _, c := range []struct {
 		field, against string

@@ -8,8 +8,9 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// TestYieldDefaults checks that a default is yielded only if another manager owns the field with a different value.
-func TestYieldDefaults(t *testing.T) {
+// TestDefaultIsYieldedOnlyToManagerWithDifferentValue checks that a default is yielded only if another manager owns the
+// field with a different value.
+func TestDefaultIsYieldedOnlyToManagerWithDifferentValue(t *testing.T) {
 	const (
 		label = ".metadata.labels.tool"
 		port  = inApp + `.ports[containerPort=80,protocol="TCP"].name`
@@ -45,9 +46,9 @@ func TestYieldDefaults(t *testing.T) {
 	}
 }
 
-// TestYieldPodLabels checks that default pod labels are neither added to nor changed in an existing Deployment, since
-// that would restart its pods.
-func TestYieldPodLabels(t *testing.T) {
+// TestDefaultPodLabelsOfExistingDeploymentAreNotAddedOrChanged checks that default pod labels are neither added to nor
+// changed in an existing Deployment, since that would restart its pods.
+func TestDefaultPodLabelsOfExistingDeploymentAreNotAddedOrChanged(t *testing.T) {
 	const (
 		bare     = "spec: {template: {metadata: {labels: {app: web}}}}"
 		labelled = "spec: {template: {metadata: {labels: {app: web, tool: ours}}}}"
@@ -79,9 +80,9 @@ func TestYieldPodLabels(t *testing.T) {
 	}
 }
 
-// TestFitsWithoutDefaults checks that the fast path, Fits, accepts an object once the intent has yielded a default that
-// another manager changed.
-func TestFitsWithoutDefaults(t *testing.T) {
+// TestObjectFitsIntentAfterChangedDefaultIsYielded checks that the fast path, Fits, accepts an object once the intent
+// has yielded a default that another manager changed.
+func TestObjectFitsIntentAfterChangedDefaultIsYielded(t *testing.T) {
 	const desired = "  labels: {tool: ours, team: ours}"
 	live := newHistory(t).apply("a", "  labels: {tool: theirs}").apply(us.Name, "  labels: {team: ours}").live()
 	intent := newTestIntent(t, desired).WithDefaults(set(t, ".metadata.labels.tool"))

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-func TestDeprecatedAgainstServer(t *testing.T) {
+func TestDeprecatedFunctionsWorkOnRealAPIServer(t *testing.T) {
 	server := startServer(t)
 	replicas := fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
 	config := deployment{spec: "replicas: 2,", container: "image: web:1"}.yaml()

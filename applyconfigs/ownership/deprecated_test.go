@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestDeprecatedParse(t *testing.T) {
+func TestDeprecatedParseReportsTheInvalidEntry(t *testing.T) {
 	managed, err := Parse([]metav1.ManagedFieldsEntry{
 		entry("old", applied, "", replicasOnly), entry("broken", updated, "", notAnEntry),
 	})
@@ -28,7 +28,7 @@ func conflictResponse(message string) error {
 	return apierrors.NewApplyConflict([]metav1.StatusCause{{Type: metav1.CauseTypeFieldManagerConflict, Field: replicasPath, Message: message}}, "conflict")
 }
 
-func TestDeprecatedFromError(t *testing.T) {
+func TestDeprecatedFromErrorExtractsConflictsFromAPIError(t *testing.T) {
 	live := parseAll(t, entry("helm", applied, "", replicasOnly), entry(us.Name, applied, "", replicasOnly))
 	for _, test := range []struct {
 		name             string
@@ -65,7 +65,7 @@ func TestDeprecatedFromError(t *testing.T) {
 	}
 }
 
-func TestDeprecatedIntentMethods(t *testing.T) {
+func TestDeprecatedIntentMethodsStillWork(t *testing.T) {
 	config := container("image: web:1, workingDir: /srv")
 	intent := newTestIntent(t, config)
 

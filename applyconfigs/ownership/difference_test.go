@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-func TestOfValuesAloneAndOfOrderAlone(t *testing.T) {
+func TestDifferenceReportsWhetherOnlyValuesOrOnlyOrderChanged(t *testing.T) {
 	some := set(t, ".spec.template.spec.containers")
 	for name, change := range map[string]func(*Difference){
 		"none":   func(*Difference) {},

@@ -17,9 +17,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// TestFitsOnRandomObjects checks the fast path, Fits, against Compare and Conflicts. An object that fits must have no
-// difference, no conflict and no foreign list item. Use -seed to generate other objects.
-func TestFitsOnRandomObjects(t *testing.T) {
+// TestFitsMethodAgreesWithCompareAndConflictsOnRandomObjects checks the fast path, Fits, against Compare and Conflicts.
+// An object that fits must have no difference, no conflict and no foreign list item. Use -seed to generate other
+// objects.
+func TestFitsMethodAgreesWithCompareAndConflictsOnRandomObjects(t *testing.T) {
 	const objects = 400
 	fitting, changed := 0, 0
 	for n := range objects {

@@ -24,7 +24,7 @@ func defaulted(d *appsv1.Deployment) {
 	d.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable}}
 }
 
-func TestFits(t *testing.T) {
+func TestFitsMethodAcceptsOnlyObjectsThatMatchTheIntent(t *testing.T) {
 	applied := func() *history { return newHistory(t).apply(us.Name, wide) }
 	app := func(d *appsv1.Deployment) *corev1.Container { return &d.Spec.Template.Spec.Containers[0] }
 	for name, c := range map[string]struct {

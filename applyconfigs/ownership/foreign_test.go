@@ -10,8 +10,9 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// TestForeign checks that Foreign returns the non-empty fields that other managers own and the intent does not set.
-func TestForeign(t *testing.T) {
+// TestForeignReturnsOtherManagersFieldsOutsideTheIntent checks that Foreign returns the non-empty fields that other
+// managers own and the intent does not set.
+func TestForeignReturnsOtherManagersFieldsOutsideTheIntent(t *testing.T) {
 	const desired = "spec: {replicas: 3}"
 	for name, c := range map[string]struct {
 		live      Object
@@ -70,8 +71,9 @@ func TestForeign(t *testing.T) {
 	}
 }
 
-// TestUnowned checks that Unowned returns the parts of an object that no manager owns and the intent does not set.
-func TestUnowned(t *testing.T) {
+// TestUnownedReturnsFieldsWithoutOwnerOutsideTheIntent checks that Unowned returns the parts of an object that no
+// manager owns and the intent does not set.
+func TestUnownedReturnsFieldsWithoutOwnerOutsideTheIntent(t *testing.T) {
 	const desired = "spec: {replicas: 3}"
 	add := func(d *appsv1.Deployment) {
 		app := &d.Spec.Template.Spec.Containers[0]

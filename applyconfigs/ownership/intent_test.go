@@ -10,7 +10,7 @@ import (
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 )
 
-func TestNewIntentFromTypedConfiguration(t *testing.T) {
+func TestNewIntentAcceptsTypedApplyConfiguration(t *testing.T) {
 	config := appsv1ac.Deployment("web", "shop").
 		WithUID("11111111-2222-3333-4444-555555555555").
 		WithLabels(map[string]string{"app": "web"}).
@@ -43,7 +43,7 @@ func TestNewIntentFromTypedConfiguration(t *testing.T) {
 	wantEqual(t, "second copy", intent.Object().GetLabels(), map[string]string{"app": "web"})
 }
 
-func TestNewIntentErrors(t *testing.T) {
+func TestNewIntentRejectsInvalidConfigurations(t *testing.T) {
 	for name, tc := range map[string]struct {
 		config  string
 		invalid bool

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestLocate(t *testing.T) {
+func TestLocateConvertsAPIErrorFieldToPath(t *testing.T) {
 	live := newHistory(t).apply("other", `
 spec:
   strategy: {rollingUpdate: {maxSurge: 0}}

@@ -7,7 +7,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestMerge(t *testing.T) {
+func TestMergeReturnsMergedObjectOrConflicts(t *testing.T) {
 	live := newHistory(t).apply("other", "spec: {replicas: 2}").live()
 	for config, want := range map[string]any{"spec: {paused: true}": true, "spec: {replicas: 2}": nil} {
 		merged, conflicts, err := newTestIntent(t, config).Merge(live)

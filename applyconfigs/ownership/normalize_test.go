@@ -2,7 +2,7 @@ package ownership
 
 import "testing"
 
-func TestNormalQuantities(t *testing.T) {
+func TestQuantitiesAreNormalizedToCanonicalForm(t *testing.T) {
 	for given, want := range map[string]string{
 		"1000m":      "'1'",
 		"1":          "'1'",
@@ -30,9 +30,9 @@ func TestNormalQuantities(t *testing.T) {
 	}
 }
 
-// TestAtomicDefaults checks that an intent gets the API server's defaults inside atomic values, and keeps explicit
-// values there.
-func TestAtomicDefaults(t *testing.T) {
+// TestIntentGetsServerDefaultsInsideAtomicValues checks that an intent gets the API server's defaults inside atomic
+// values, and keeps explicit values there.
+func TestIntentGetsServerDefaultsInsideAtomicValues(t *testing.T) {
 	sources := func(token, field, resource, file string) string {
 		return podSpec("volumes: [{name: a, projected: {sources: [{serviceAccountToken: {path: a" + token + "}}]}}], containers: [{name: app, env: [" +
 			"{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name" + field + "}}}, {name: B, valueFrom: {resourceFieldRef: {resource: limits.cpu" + resource +
@@ -47,7 +47,7 @@ func TestAtomicDefaults(t *testing.T) {
 }
 
 // Only the quantities of a resource list are rounded, and strings that merely look like quantities are not changed.
-func TestNormalizeOutsideResourceLists(t *testing.T) {
+func TestOnlyQuantitiesInResourceListsAreRounded(t *testing.T) {
 	intent := newTestIntent(t, "  annotations: {a: 1000m}\n"+
 		podSpec("volumes: [{name: a, emptyDir: {sizeLimit: 1024Mi}}], containers: [{name: app, args: [1000m], env: [{name: A, value: 1000m}, {name: B, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: 100u}}}]}]"))
 	want := fromYAML(t, identity+"  annotations: {a: 1000m}\n"+

@@ -18,7 +18,7 @@ func parseAll(t testing.TB, entries ...metav1.ManagedFieldsEntry) managedfields.
 	return managed
 }
 
-func TestFieldsByIdentity(t *testing.T) {
+func TestManagersWithSameNameDifferByOperationAndSubresource(t *testing.T) {
 	managed := parseAll(t,
 		entry("us", applied, "", `{"f:spec":{"f:replicas":{},"f:paused":{}}}`),
 		entry("us", updated, "", `{"f:spec":{"f:replicas":{},"f:selector":{}}}`),
@@ -29,7 +29,7 @@ func TestFieldsByIdentity(t *testing.T) {
 	wantEqual(t, "the fields of an unknown manager", paths(managed.Fields(managedfields.Applier("x"))), nil)
 }
 
-func TestOwners(t *testing.T) {
+func TestOwnersReturnsEveryManagerOfAField(t *testing.T) {
 	managed := parseAll(t,
 		entry("z", applied, "", `{"f:spec":{"f:replicas":{}}}`),
 		entry("kubectl", updated, "scale", `{"f:spec":{"f:replicas":{}}}`),

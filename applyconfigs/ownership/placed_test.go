@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestPruneNonexistent(t *testing.T) {
+func TestOwnedFieldsMissingFromObjectArePruned(t *testing.T) {
 	existing := set(t, ".spec.replicas", ".spec.selector", ".spec.strategy.type")
 	for _, c := range []struct {
 		name           string
@@ -26,9 +26,9 @@ func TestPruneNonexistent(t *testing.T) {
 	}
 }
 
-// TestCostOfMadeUpEntries checks that Conflicts scales linearly with made-up entries. Any writer of an object can store
-// arbitrary fields, at any depth, in its managedFields.
-func TestCostOfMadeUpEntries(t *testing.T) {
+// TestConflictPredictionScalesLinearlyWithMadeUpEntries checks that Conflicts scales linearly with made-up entries. Any
+// writer of an object can store arbitrary fields, at any depth, in its managedFields.
+func TestConflictPredictionScalesLinearlyWithMadeUpEntries(t *testing.T) {
 	fixture.ExpectLinear(t, 300, func(size int) func() []Conflict {
 		leaves := make([]string, size)
 		for n := range leaves {
@@ -49,9 +49,9 @@ func TestCostOfMadeUpEntries(t *testing.T) {
 	})
 }
 
-// TestConflictOnOwnedAbsentField checks that a desired field conflicts with its owner even if the live object lacks
-// the field, and the owner's entry lists another absent field first.
-func TestConflictOnOwnedAbsentField(t *testing.T) {
+// TestOwnedFieldConflictsEvenIfLiveObjectLacksIt checks that a desired field conflicts with its owner even if the live
+// object lacks the field, and the owner's entry lists another absent field first.
+func TestOwnedFieldConflictsEvenIfLiveObjectLacksIt(t *testing.T) {
 	live := newHistory(t).apply(us.Name, "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("other", applied, "", `{"f:spec":{"f:minReadySeconds":{},"f:paused":{}}}`))
 	})

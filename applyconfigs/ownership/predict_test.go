@@ -24,7 +24,7 @@ func setReplicas(n int64) func(map[string]any) {
 	return func(content map[string]any) { content["spec"].(map[string]any)["replicas"] = n }
 }
 
-func TestConflicts(t *testing.T) {
+func TestConflictsArePredictedFromManagedFields(t *testing.T) {
 	selector := "spec: {selector: {matchLabels: {app: web}}}"
 	for name, tc := range map[string]struct {
 		live *appsv1.Deployment
@@ -170,7 +170,7 @@ func TestConflicts(t *testing.T) {
 
 func wipe(d *appsv1.Deployment) { d.ManagedFields = nil }
 
-func TestConflictsDoesNotModifyLive(t *testing.T) {
+func TestConflictPredictionDoesNotModifyLiveObject(t *testing.T) {
 	live := newHistory(t).apply("gitops", container("image: a, env: [{name: A, value: x}]")).live()
 	before := live.DeepCopy()
 	intent := newTestIntent(t, container("image: b, env: [{name: A, value: v}]"))
@@ -191,7 +191,7 @@ func TestConflictsDoesNotModifyLive(t *testing.T) {
 }
 
 // An entry whose fieldsV1 is not JSON must not reach the reflection code of structured-merge-diff, which would panic.
-func TestGarbageInTypedManagedFields(t *testing.T) {
+func TestInvalidJSONInManagedFieldsCausesNoPanic(t *testing.T) {
 	live := newHistory(t).apply("gitops", "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("x", applied, "", "garbage"))
 	})
@@ -204,7 +204,7 @@ func TestGarbageInTypedManagedFields(t *testing.T) {
 	}
 }
 
-func TestConflictsOfTheWrongKind(t *testing.T) {
+func TestLiveObjectOfAnotherKindIsRejected(t *testing.T) {
 	service := fromYAML(t, "apiVersion: v1\nkind: Service\nmetadata: {name: web}")
 	intent := newTestIntent(t, "spec: {replicas: 3}")
 	if _, err := intent.Conflicts(service); err == nil {
@@ -215,7 +215,7 @@ func TestConflictsOfTheWrongKind(t *testing.T) {
 	}
 }
 
-func TestStatusConflicts(t *testing.T) {
+func TestStatusIntentConflictsOnlyOnStatusFields(t *testing.T) {
 	applier := us
 	applier.Subresource = "status"
 	intent, err := NewIntent(types, applier, fromYAML(t, identity+"spec: {paused: true}\nstatus: {replicas: 3}"))

@@ -90,9 +90,9 @@ func readRecordings(t testing.TB) map[string]recording {
 	return all
 }
 
-// TestRecordedResponses checks the predictions against the responses that TestAgainstServer recorded with -update. It
-// needs no API server.
-func TestRecordedResponses(t *testing.T) {
+// TestPredictionsMatchRecordedAPIServerResponses checks the predictions against the responses that
+// TestPredictionsMatchRealAPIServer recorded with -update. It needs no API server.
+func TestPredictionsMatchRecordedAPIServerResponses(t *testing.T) {
 	for name, r := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {
 			intent, err := ownership.NewIntent(typesOf(r.Desired.GetKind()), r.Manager, r.Desired)
@@ -107,7 +107,7 @@ func TestRecordedResponses(t *testing.T) {
 }
 
 // The managedFields of a real API server must be unchanged after they are parsed and encoded again.
-func TestRecordedRoundTrip(t *testing.T) {
+func TestRecordedManagedFieldsSurviveParsingAndEncoding(t *testing.T) {
 	for name, r := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {
 			for _, e := range r.Live.GetManagedFields() {

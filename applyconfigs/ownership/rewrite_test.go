@@ -38,7 +38,7 @@ func updater(name string) managedfields.Manager {
 
 var others = func(m managedfields.Manager) bool { return m != us }
 
-func TestRewrite(t *testing.T) {
+func TestRewriteChangesOnlySelectedClaims(t *testing.T) {
 	at, err := time.Parse(time.RFC3339, untouchedDate)
 	if err != nil {
 		t.Fatal(err)

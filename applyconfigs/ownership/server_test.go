@@ -50,9 +50,9 @@ var (
 	}()
 )
 
-// TestAgainstServer compares the predicted conflicts and differences with the behaviour of a real API server, first for
-// the scenarios and then for random histories.
-func TestAgainstServer(t *testing.T) {
+// TestPredictionsMatchRealAPIServer compares the predicted conflicts and differences with the behaviour of a real API
+// server, first for the scenarios and then for random histories.
+func TestPredictionsMatchRealAPIServer(t *testing.T) {
 	server := startServer(t)
 	for _, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestDesiredAndLiveValues(t *testing.T) {
+func TestDesiredAndLiveValuesAreLookedUpByPath(t *testing.T) {
 	intent := newTestIntent(t, `
 spec:
   replicas: 0

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestWithout(t *testing.T) {
+func TestFieldsAreRemovedFromIntent(t *testing.T) {
 	for name, tc := range map[string]struct {
 		config string
 		remove []string
@@ -141,7 +141,7 @@ func TestWithout(t *testing.T) {
 	}
 }
 
-func TestWithoutTheOnlyFieldOfAnItem(t *testing.T) {
+func TestRemovingOnlyFieldOfKeylessListItemIsInvalid(t *testing.T) {
 	intent := newTestIntent(t, container("env: [{value: x}]"))
 	if rest, err := intent.Without([]Conflict{{Path: fixture.Path(inApp + `.env[name=""].value`)}}); !errors.Is(err, ErrInvalid) {
 		t.Errorf("intent %v, error %v", rest, err)
@@ -149,7 +149,7 @@ func TestWithoutTheOnlyFieldOfAnItem(t *testing.T) {
 }
 
 // Without must remove exactly the conflicting fields, after which the intent has no conflicts.
-func TestWithoutRemovesAllConflicts(t *testing.T) {
+func TestIntentHasNoConflictsAfterConflictingFieldsAreRemoved(t *testing.T) {
 	live := newHistory(t).
 		apply("gitops", container("image: a, args: [a], env: [{name: A, value: x}], resources: {limits: {cpu: '1'}}")).
 		update("kubectl", setReplicas(5)).live(through("scale", "kubectl"))
@@ -172,7 +172,7 @@ func TestWithoutRemovesAllConflicts(t *testing.T) {
 	wantEqual(t, "removed fields", paths(desired.Fields().Difference(rest.Fields())), conflicting)
 }
 
-func TestWithLive(t *testing.T) {
+func TestWithLiveCopiesLiveValuesIntoIntent(t *testing.T) {
 	live := newHistory(t).apply("gitops", "spec: {replicas: 7, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}, template: {spec: {containers: [{name: app, image: a, env: [{name: A, value: x}, {name: B, value: x}]}]}}}").live()
 	for name, tc := range map[string]struct {
 		config string
@@ -211,8 +211,9 @@ func TestWithLive(t *testing.T) {
 	}
 }
 
-// TestWithoutOmitted checks that an empty string that another manager owns is omitted, unless the live field has a value.
-func TestWithoutOmitted(t *testing.T) {
+// TestEmptyStringOwnedByAnotherManagerIsRemovedFromIntent checks that an empty string that another manager owns is
+// omitted, unless the live field has a value.
+func TestEmptyStringOwnedByAnotherManagerIsRemovedFromIntent(t *testing.T) {
 	empty, bare := container("image: a, env: [{name: A, value: ''}]"), container("image: a, env: [{name: A}]")
 	for name, tc := range map[string]struct {
 		live   *history
@@ -237,7 +238,7 @@ func TestWithoutOmitted(t *testing.T) {
 	}
 }
 
-func TestContainsEmpty(t *testing.T) {
+func TestContainsEmptyFindsEmptyValuesAtAnyDepth(t *testing.T) {
 	for content, want := range map[string]bool{`a: [{b: c}]`: false, `a: [{b: ""}]`: true, `a: [{}]`: true, `a: []`: true} {
 		wantEqual(t, content, containsEmpty(fromYAML(t, content).Object), want)
 	}

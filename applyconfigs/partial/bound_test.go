@@ -113,8 +113,9 @@ func TestExcessProblemsAreCounted(t *testing.T) {
 	}
 }
 
-// TestLimits checks that an object exactly at each limit is accepted, and that one more element is rejected.
-func TestLimits(t *testing.T) {
+// TestPartialObjectIsAcceptedAtEachLimitAndRejectedBeyondIt checks that an object exactly at each limit is accepted,
+// and that one more element is rejected.
+func TestPartialObjectIsAcceptedAtEachLimitAndRejectedBeyondIt(t *testing.T) {
 	for name, c := range map[string]struct {
 		most   int
 		object func(size int) any

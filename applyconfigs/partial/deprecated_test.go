@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-func TestDeprecatedLookups(t *testing.T) {
+func TestDeprecatedLookupsFindListItemsByKey(t *testing.T) {
 	items := []any{map[string]any{"name": "A", "value": "a"}, map[string]any{"name": "B", "value": "b"}}
 	for _, test := range []struct {
 		name  string

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-func TestMergeOver(t *testing.T) {
+func TestPartialObjectIsMergedOverBaseObject(t *testing.T) {
 	for _, c := range []struct{ name, base, partial, merged string }{
 		{"adds a field", "{spec: {replicas: 1}}", "{spec: {paused: true}}", "{spec: {replicas: 1, paused: true}}"},
 		{"merges a map by key", "{metadata: {labels: {a: b}}}", "{metadata: {labels: {c: d}}}", "{metadata: {labels: {a: b, c: d}}}"},
@@ -78,7 +78,7 @@ func TestMergeOver(t *testing.T) {
 	}
 }
 
-func TestOverlap(t *testing.T) {
+func TestOverlapReturnsFieldsThatPartialAndBaseObjectBothSet(t *testing.T) {
 	base := deployment(t, `{metadata: {labels: {a: b}}, spec: {replicas: 1, template: {spec: {containers: [{name: app, image: a, args: [a],
 		ports: [{containerPort: 80, name: app}], env: [{name: A, value: a}]}]}}}}`)
 	const app = `.spec.template.spec.containers[name="app"]`
@@ -112,7 +112,7 @@ func TestOverlap(t *testing.T) {
 	}
 }
 
-func TestBaseOfAnotherKind(t *testing.T) {
+func TestMergeOverBaseOfAnotherKindFails(t *testing.T) {
 	object := mustParse(t, "{spec: {paused: true}}")
 	base := &unstructured.Unstructured{Object: map[string]any{"data": map[string]any{"a": "b"}}}
 	if merged, err := object.MergeOver(base); err == nil {

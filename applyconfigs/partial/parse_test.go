@@ -163,7 +163,7 @@ func TestNumberNotationsAreAccepted(t *testing.T) {
 	}
 }
 
-func TestParseErrors(t *testing.T) {
+func TestParseRejectsInvalidJSONAndUnknownKinds(t *testing.T) {
 	if _, err := partial.Parse(types, deployments, "it", []byte("{")); !errors.As(err, new(*partial.InvalidError)) {
 		t.Errorf("invalid JSON: got %v, want an InvalidError", err)
 	}

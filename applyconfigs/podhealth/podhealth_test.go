@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-func TestFirstFindingIsTheState(t *testing.T) {
+func TestFirstFindingDescribesPodState(t *testing.T) {
 	for want, pod := range map[string]corev1.Pod{
 		"Running":     {Status: corev1.PodStatus{Phase: corev1.PodRunning}},
 		"Pending":     {},
@@ -40,7 +40,7 @@ func TestFirstFindingIsTheState(t *testing.T) {
 	}
 }
 
-func TestFailingProbeFollowsTheState(t *testing.T) {
+func TestFailingProbeIsReportedAfterPodState(t *testing.T) {
 	pod := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{
 		{Name: "proxy", Ready: true, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}},
 		{Name: "app", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}},

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-func TestText(t *testing.T) {
+func TestUnprintableCharactersAreEscaped(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                            "",
 		"plain text, äöü 日本語 😀":       "plain text, äöü 日本語 😀",
@@ -33,7 +33,7 @@ func TestText(t *testing.T) {
 	}
 }
 
-func TestBound(t *testing.T) {
+func TestLongTextIsTruncatedAtACharacterBoundary(t *testing.T) {
 	for limit := 3; limit < 60; limit++ {
 		text := strings.Repeat("aä日😀", 6)
 		got := Bound(text, limit)

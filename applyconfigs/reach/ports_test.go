@@ -22,7 +22,7 @@ func reachedByName(pods *corev1.PodTemplateSpec, name string, protocol corev1.Pr
 }
 
 // A Service resolves a named target by both name and protocol.
-func TestReachedPortsByProtocol(t *testing.T) {
+func TestNamedTargetPortIsResolvedByNameAndProtocol(t *testing.T) {
 	pods := &corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8443}}}}}}
 	for protocol, want := range map[corev1.Protocol]bool{"": true, corev1.ProtocolTCP: true, corev1.ProtocolUDP: false} {
 		if got := count(reachedByName(pods, "app", protocol, 1)) == 1; got != want {
@@ -43,7 +43,7 @@ func TestReachedPortsIsLinear(t *testing.T) {
 }
 
 // Pods may listen on a port number that they do not declare, but a port name has to be declared.
-func TestReachedPortsByNumber(t *testing.T) {
+func TestNumericTargetPortNeedsNoDeclaredContainerPort(t *testing.T) {
 	for target, want := range map[string]int{"80": 1, "81": 0, "http": 0} {
 		service := &corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1, TargetPort: intstr.Parse(target)}}}
 		if got := count(reachedPorts(service, &corev1.PodTemplateSpec{}, func(number int32) bool { return number != 81 })); got != want {
@@ -52,7 +52,7 @@ func TestReachedPortsByNumber(t *testing.T) {
 	}
 }
 
-func TestServiceVerdictWithoutKnownPods(t *testing.T) {
+func TestOnlyServiceUpdateWaitsForUnreadDeployment(t *testing.T) {
 	for _, c := range []struct {
 		name       string
 		deployment *Child

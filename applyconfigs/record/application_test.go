@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestWithoutSpec(t *testing.T) {
+func TestApplicationCopyWithoutSpecHasBoundedManagedFields(t *testing.T) {
 	const (
 		phase     = `{"f:status":{"f:phase":{}}}`
 		finalizer = `{"f:metadata":{"f:finalizers":{}}}`

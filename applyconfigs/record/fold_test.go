@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestFormerManagers(t *testing.T) {
+func TestEntriesOfFormerOperatorManagersAreRecognized(t *testing.T) {
 	entry := func(name string, operation metav1.ManagedFieldsOperationType, subresource string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{Manager: name, Operation: operation, Subresource: subresource}
 	}
@@ -44,8 +44,8 @@ func TestFormerManagers(t *testing.T) {
 	}
 }
 
-// TestFoldDoesNotModifyLive checks that Fold does not modify its argument, which may belong to a cache.
-func TestFoldDoesNotModifyLive(t *testing.T) {
+// TestFoldDoesNotModifyLiveObject checks that Fold does not modify its argument, which may belong to a cache.
+func TestFoldDoesNotModifyLiveObject(t *testing.T) {
 	entry := func(name string, operation metav1.ManagedFieldsOperationType, fields string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{Manager: name, Operation: operation, APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields)}
 	}

@@ -10,8 +10,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestOwnStatus checks that OwnStatus selects only the operator's fields, even among malformed paths that a client stored.
-func TestOwnStatus(t *testing.T) {
+// TestOwnStatusSelectsOnlyFieldsOfTheOperator checks that OwnStatus selects only the operator's fields, even among
+// malformed paths that a client stored.
+func TestOwnStatusSelectsOnlyFieldsOfTheOperator(t *testing.T) {
 	condition := func(key fieldpath.PathElement, field string) fieldpath.Path {
 		return append(fixture.Path(".status.conditions"), key, fieldpath.PathElement{FieldName: &field})
 	}

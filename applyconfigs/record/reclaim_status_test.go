@@ -16,9 +16,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReclaimUnownedStatus checks that Reclaim takes the status fields that have no owner, as happens if the spec is
-// applied after managedFields were cleared.
-func TestReclaimUnownedStatus(t *testing.T) {
+// TestReclaimTakesUnownedStatusFields checks that Reclaim takes the status fields that have no owner, as happens if the
+// spec is applied after managedFields were cleared.
+func TestReclaimTakesUnownedStatusFields(t *testing.T) {
 	app := &v1alpha1.Application{}
 	if err := json.Unmarshal([]byte(`{"metadata": {"name": "web"}, "status": {
 		"phase": "Running", "selector": "app=web",

@@ -14,9 +14,10 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReclaim checks the patch for cleared managedFields. After they are cleared, the next status apply makes
-// "before-first-apply" an owner of the whole status, including the applied fields.
-func TestReclaim(t *testing.T) {
+// TestReclaimRestoresStatusOwnershipAfterManagedFieldsWereCleared checks the patch for cleared managedFields. After
+// they are cleared, the next status apply makes "before-first-apply" an owner of the whole status, including the
+// applied fields.
+func TestReclaimRestoresStatusOwnershipAfterManagedFieldsWereCleared(t *testing.T) {
 	const (
 		ready   = `"k:{\"type\":\"Ready\"}":{".":{},"f:status":{}}`
 		audited = `"k:{\"type\":\"Audited\"}":{".":{},"f:status":{}}`

@@ -10,8 +10,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestStatusOwnership checks IsWiped, HasAppliedStatus and HasStatusAlone for an Application that has a status.
-func TestStatusOwnership(t *testing.T) {
+// TestStatusOwnershipIsReadFromManagedFields checks IsWiped, HasAppliedStatus and HasStatusAlone for an Application
+// that has a status.
+func TestStatusOwnershipIsReadFromManagedFields(t *testing.T) {
 	const phase, image = `{"f:status":{"f:phase":{}}}`, `{"f:spec":{"f:image":{}}}`
 	own := fixture.StatusHeldBy(v1alpha1.FieldManagerStatus, phase)
 	own.Operation = metav1.ManagedFieldsOperationApply
@@ -52,7 +53,7 @@ func TestStatusOwnership(t *testing.T) {
 	}
 }
 
-func TestPatchedFinalizer(t *testing.T) {
+func TestFinalizerAddedByPatchIsRecognized(t *testing.T) {
 	const held = `{"f:metadata":{"f:finalizers":{"v:\"` + v1alpha1.Finalizer + `\"":{}}}}`
 	const update, apply = metav1.ManagedFieldsOperationUpdate, metav1.ManagedFieldsOperationApply
 	for _, c := range []struct {

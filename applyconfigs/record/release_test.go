@@ -15,8 +15,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestRelease checks that a released child loses its owner reference and the operator's entries, and nothing else.
-func TestRelease(t *testing.T) {
+// TestOrphanedChildLosesOnlyOwnerReferenceAndOperatorEntries checks that a released child loses its owner reference and
+// the operator's entries, and nothing else.
+func TestOrphanedChildLosesOnlyOwnerReferenceAndOperatorEntries(t *testing.T) {
 	const some = `{"f:spec":{"f:replicas":{}}}`
 	own, handover := fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationApply, some), fixture.OwnedFields(v1alpha1.FieldManagerHandover, metav1.ManagedFieldsOperationApply, some)
 	gitops, edited := fixture.OwnedFields("gitops", metav1.ManagedFieldsOperationApply, some), fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationUpdate, some)
@@ -59,9 +60,9 @@ func TestRelease(t *testing.T) {
 	}
 }
 
-// TestReleaseRemovesOwnLabels checks that the operator's own labels are removed, unless another manager owns them or their
-// value has changed.
-func TestReleaseRemovesOwnLabels(t *testing.T) {
+// TestOrphanedChildLosesOperatorLabels checks that the operator's own labels are removed, unless another manager owns
+// them or their value has changed.
+func TestOrphanedChildLosesOperatorLabels(t *testing.T) {
 	child := fixture.Deployment()
 	child.Labels = map[string]string{"owner": "operator", "example.com/ours": "a", "shared": "a", "changed": "b", "asked": "a"}
 	child.ManagedFields = []metav1.ManagedFieldsEntry{
@@ -97,7 +98,7 @@ func TestReleaseRemovesOwnLabels(t *testing.T) {
 	}
 }
 
-func TestClaimedFor(t *testing.T) {
+func TestClaimedForReportsWhetherChildWasAppliedForApplication(t *testing.T) {
 	const replicas = `{"f:spec":{"f:replicas":{}}}`
 	oversized := `{"v:[` + strings.Repeat("0,", 100_000) + `0]":{}}`
 	app := fixture.App()

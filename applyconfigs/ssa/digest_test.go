@@ -97,7 +97,7 @@ var changes = []struct {
 	{"UID", func(d *appsv1.Deployment) { d.UID = "2" }, true, true, true},
 }
 
-func TestDigest(t *testing.T) {
+func TestDigestChangesOnlyWithRelevantChangesOfTheObject(t *testing.T) {
 	for _, c := range changes {
 		forEachForm(t, c.name, func(t *testing.T, as form) {
 			changed := liveDeployment()

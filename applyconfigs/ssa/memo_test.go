@@ -25,7 +25,7 @@ func memoOf(t *testing.T, applier *ssa.Applier, desired runtime.ApplyConfigurati
 	return memo
 }
 
-func TestMemo(t *testing.T) {
+func TestMemoIsCurrentUntilARelevantChangeOfTheObject(t *testing.T) {
 	applier, conflicting := &ssa.Applier{FieldManager: fieldManager}, desiredDeployment()
 	conflicting.Spec.WithMinReadySeconds(10)
 	for _, c := range changes {
@@ -45,7 +45,7 @@ func TestMemo(t *testing.T) {
 	}
 }
 
-func TestRecallWithoutAResult(t *testing.T) {
+func TestRecallReturnsNothingWithoutAMatchingResult(t *testing.T) {
 	applier := &ssa.Applier{FieldManager: fieldManager}
 	filled := memoOf(t, applier, desiredDeployment(), liveDeployment())
 	for name, c := range map[string]struct {

@@ -67,7 +67,7 @@ func foreign(labels map[string]string) func(*together.Child) {
 	}
 }
 
-func TestCheck(t *testing.T) {
+func TestCheckDecidesWhichChildWaitsForAnother(t *testing.T) {
 	const (
 		nodePort  = "spec: {type: NodePort}"
 		hostnames = "spec: {hostnames: [b.example]}"

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestFor(t *testing.T) {
+func TestDeprecatedForFunctionReturnsAPlan(t *testing.T) {
 	const minReady, history = ".spec.minReadySeconds", ".spec.revisionHistoryLimit"
 	types := applyconfigurations.NewTypeConverter(scheme.Scheme)
 	server := fieldserver.New(types, appsv1.SchemeGroupVersion.WithKind("Deployment"))
@@ -75,7 +75,7 @@ func TestFor(t *testing.T) {
 	}
 }
 
-func TestIsScaled(t *testing.T) {
+func TestIsScaledIsTrueOnlyForDeploymentReplicas(t *testing.T) {
 	for _, test := range []struct {
 		kind, field string
 		want        bool

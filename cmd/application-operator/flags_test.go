@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/controllers"
 )
 
-func TestFlags(t *testing.T) {
+func TestFlagsAreParsedIntoOptions(t *testing.T) {
 	defaults := options{
 		metricsAddress: ":8443", metricsSecure: true, webhookAddress: "0", probeAddress: ":8081", pprofAddress: "0", apiQPS: 0, apiBurst: 100,
 		leaseDuration: 15 * time.Second, renewDeadline: 10 * time.Second, retryPeriod: 450 * time.Millisecond,
@@ -88,7 +88,7 @@ func TestFlags(t *testing.T) {
 	}
 }
 
-func TestBadFlags(t *testing.T) {
+func TestInvalidFlagsExitWithCode2AndAnExplanation(t *testing.T) {
 	for _, c := range []struct{ args, want string }{
 		{"--max-concurrent-reconciles=0", "--max-concurrent-reconciles must be at least 1"},
 		{"--max-concurrent-reconciles=many", `invalid value "many" for flag -max-concurrent-reconciles`},
@@ -145,7 +145,7 @@ func TestBadFlags(t *testing.T) {
 	}
 }
 
-func TestHelp(t *testing.T) {
+func TestHelpFlagListsTheFlags(t *testing.T) {
 	for _, arg := range []string{"--help", "-h"} {
 		var stdout, stderr bytes.Buffer
 		if code := run(t.Context(), []string{arg}, &stdout, &stderr); code != 0 {
@@ -172,7 +172,7 @@ func TestHelp(t *testing.T) {
 	}
 }
 
-func TestVersion(t *testing.T) {
+func TestVersionFlagPrintsTheVersion(t *testing.T) {
 	var stdout, stderr bytes.Buffer
 	if code := run(t.Context(), []string{"--version"}, &stdout, &stderr); code != 0 {
 		t.Errorf("exit code %d", code)

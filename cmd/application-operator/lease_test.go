@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-func TestRenewDeadlineEndsASecondBeforeTheLease(t *testing.T) {
+func TestRenewDeadlineEndsAtLeastASecondBeforeTheLeaseExpires(t *testing.T) {
 	for deadline, want := range map[string]time.Duration{"10s": 10 * time.Second, "14s": 14 * time.Second, "14.9s": 14 * time.Second} {
 		o, err := parseFlags([]string{"--leader-election-renew-deadline=" + deadline}, io.Discard)
 		if err != nil || o.safeRenewDeadline() != want {

@@ -34,7 +34,7 @@ func operator(t *testing.T, environment []string, args ...string) (code int, std
 	return command.ProcessState.ExitCode(), out.String(), errOut.String()
 }
 
-func TestOperatorProcess(t *testing.T) {
+func TestOperatorProcessReportsStartupErrors(t *testing.T) {
 	noCRD := newAPIServer(t, nil)
 	for _, c := range []struct {
 		name        string

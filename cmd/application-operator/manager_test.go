@@ -25,7 +25,7 @@ import (
 	"mycompany.io/application-operator/controllers"
 )
 
-func TestScheme(t *testing.T) {
+func TestSchemeHasApplicationDeploymentAndEventKinds(t *testing.T) {
 	for _, object := range []runtime.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &eventsv1.Event{}} {
 		if _, _, err := newScheme().ObjectKinds(object); err != nil {
 			t.Error(err)
@@ -33,7 +33,7 @@ func TestScheme(t *testing.T) {
 	}
 }
 
-func TestNamespaceCaches(t *testing.T) {
+func TestNamespaceCachesHasOneEntryPerWatchedNamespace(t *testing.T) {
 	if got := controllers.NamespaceCaches(nil); got != nil {
 		t.Errorf("got %v for all namespaces, want nil", got)
 	}

@@ -118,7 +118,7 @@ func TestConcurrentTokenReviewsAreBounded(t *testing.T) {
 }
 
 // Invalid tokens evict the cached result of an authorized client and fill all review slots. The client is still served.
-func TestRecentlyAuthorizedClientsDoNotWait(t *testing.T) {
+func TestRecentlyAuthorizedClientGetsMetricsWhileAllTokenReviewSlotsAreInUse(t *testing.T) {
 	busy, unblock := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		body, err := io.ReadAll(request.Body)

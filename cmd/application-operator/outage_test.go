@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/net"
 )
 
-func TestRelistAfterOutage(t *testing.T) {
+func TestResumedWatchExpiresAfterOutageToForceARelist(t *testing.T) {
 	const resumed = "watch=true&resourceVersion=7"
 	reset := errors.New("read: connection reset by peer")
 	for name, c := range map[string]struct {

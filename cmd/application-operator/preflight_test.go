@@ -38,7 +38,7 @@ var preflightCases = []struct {
 	{"rejected credentials", apierrors.NewUnauthorized("token expired"), []string{"does not accept the operator's credentials", "token expired", "kubeconfig"}},
 }
 
-func TestExplainPreflight(t *testing.T) {
+func TestPreflightErrorsAreExplainedInOneLine(t *testing.T) {
 	for _, c := range preflightCases {
 		got := explainPreflight("https://api:6443", c.err)
 		checkOneLine(t, c.name, got.Error(), c.contains)

@@ -73,8 +73,9 @@ users: [{name: a, user: {auth-provider: {name: oidc, config: {idp-issuer-url: "h
 	}
 }
 
-// TestCompleterNameRequestsCompletions imitates kubectl, which starts the completer with the words to complete.
-func TestCompleterNameRequestsCompletions(t *testing.T) {
+// TestPluginPrintsCompletionsWhenRunUnderCompleterName imitates kubectl, which starts the completer with the words to
+// complete.
+func TestPluginPrintsCompletionsWhenRunUnderCompleterName(t *testing.T) {
 	for name, want := range map[string]bool{
 		"/usr/bin/kubectl_complete-application":   true,
 		"kubectl_complete-application.exe":        true,
@@ -120,15 +121,15 @@ func TestEveryCommandHasHelpExamplesAndCompletion(t *testing.T) {
 	}
 }
 
-// TestHelpGolden pins the help texts that the README and users quote.
-func TestHelpGolden(t *testing.T) {
+// TestHelpTextsMatchGoldenFiles pins the help texts that the README and users quote.
+func TestHelpTextsMatchGoldenFiles(t *testing.T) {
 	for _, name := range []string{"status", "owners", "tree", "version", "options"} {
 		help, _, _ := runPlugin(t, "kubectl-application", name, "--help")
 		golden.Check(t, name+".help.txt", help)
 	}
 }
 
-func TestOptionsListsTheGlobalFlags(t *testing.T) {
+func TestOptionsCommandListsTheGlobalFlags(t *testing.T) {
 	out, _, code := runPlugin(t, "kubectl-application", "options")
 	if code != 0 {
 		t.Fatalf("code %d", code)

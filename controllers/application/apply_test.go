@@ -99,7 +99,7 @@ func withReplicas(d *appsv1.Deployment) {
 }
 
 // Each step carries the resourceVersion that it was planned on, or that of the response to the previous step.
-func TestStepsCarryResourceVersion(t *testing.T) {
+func TestEachApplyStepCarriesAResourceVersion(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	live := fixture.Deployment(withReplicas)
 	s.store(live)
@@ -116,7 +116,7 @@ func TestStepsCarryResourceVersion(t *testing.T) {
 }
 
 // A 409 is not always a lost race. A lost race is only retried; a webhook's denial is also reported.
-func TestHandOverRejectedWith409(t *testing.T) {
+func TestHandOverRejectedWith409IsReportedOnlyIfWebhookDeniedIt(t *testing.T) {
 	for name, c := range map[string]struct {
 		response error
 		reason   string

@@ -94,7 +94,7 @@ func TestFailureIsLoggedOncePerRequest(t *testing.T) {
 }
 
 // The work queue has no back-off of its own: after an error, it follows the retry of the status.
-func TestRateLimiterFollowsRetry(t *testing.T) {
+func TestWorkQueueDelayFollowsRetryTimeOfStatusWrite(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply status"] = fixture.WebhookFailed(1)
 	for _, want := range []time.Duration{time.Second, 2 * time.Second, 4 * time.Second} {

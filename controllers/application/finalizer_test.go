@@ -202,7 +202,7 @@ func TestNoChildIsAppliedIfFinalizerFindsApplicationGone(t *testing.T) {
 	}
 }
 
-func TestDropFinalizer(t *testing.T) {
+func TestFinalizerIsRemovedByAPatchWithPreconditions(t *testing.T) {
 	unexpected := errors.New("surprise")
 	for _, c := range []struct{ response, want error }{
 		{nil, nil}, {unexpected, unexpected},
@@ -224,7 +224,7 @@ func TestDropFinalizer(t *testing.T) {
 
 // Without the operator's finalizer, the deletion only reports the remaining finalizers. It still orphans the children
 // if the policy became Orphan during the deletion.
-func TestDeletionWithoutOwnFinalizer(t *testing.T) {
+func TestDeletionWithoutOwnFinalizerReportsRemainingFinalizers(t *testing.T) {
 	for _, c := range []struct {
 		policy   v1alpha1.DeletionPolicy
 		released bool
@@ -273,7 +273,7 @@ func TestBlockedDeletionNamesTheObject(t *testing.T) {
 	}
 }
 
-func TestFinalizeOfApplicationThatIsGone(t *testing.T) {
+func TestFinalizerRemovalIsRetriedAfterNotFound(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaningApp()
 	app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}

@@ -50,7 +50,7 @@ func TestHangingApplyIsReported(t *testing.T) {
 }
 
 // An Application in a slow namespace is requeued if it gets no turn.
-func TestApplicationWithoutTurnIsRequeued(t *testing.T) {
+func TestApplicationIsRequeuedWhileAnotherReconcileInItsNamespaceHangs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s, _ := newReconciler(t) // slow namespaces get one turn at a time
 		other := client.ObjectKey{Namespace: fixture.WebKey.Namespace, Name: "hangs"}

@@ -22,7 +22,7 @@ func holdLargeTurn(r *Reconciler) (end func()) {
 	return func() { r.Turns.End(other) }
 }
 
-func TestLargeSpecWaitsForAnother(t *testing.T) {
+func TestLargeSpecWaitsWhileAnotherLargeSpecIsReconciled(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := fixture.App()
 	app.Spec.Args = largeArgs
@@ -39,7 +39,7 @@ func TestLargeSpecWaitsForAnother(t *testing.T) {
 }
 
 // A deletion neither waits for another Application nor builds the desired state.
-func TestDeletionWithLargeSpec(t *testing.T) {
+func TestDeletionWithLargeSpecDoesNotWaitForOtherApplications(t *testing.T) {
 	r, s, events := newReconciler(t)
 	app := orphaningApp()
 	app.Spec.Args = largeArgs

@@ -42,7 +42,7 @@ func TestReconcileIsCounted(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			maps.Copy(s.fails, c.fails)
 			before, _ := fixture.Gather(t, r.Metrics.Collectors()...)
-			_, _ = reconcileOnce(t, r) // TestReconcileErrors checks the return values
+			_, _ = reconcileOnce(t, r) // TestReconcileRetriesEveryFailedRequest checks the return values
 			after, _ := fixture.Gather(t, r.Metrics.Collectors()...)
 			if diff := cmp.Diff(c.want, counterDeltas(before, after)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

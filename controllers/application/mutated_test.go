@@ -108,7 +108,7 @@ func TestMutatedValuesAreKept(t *testing.T) {
 
 // A webhook pins image tags, and the tags have been pushed again. After a restart, status.mutationDigest identifies the
 // spec that the pods run, regardless of the other problems that the status reports.
-func TestPinnedImageAfterRestart(t *testing.T) {
+func TestImagePinnedByWebhookSurvivesOperatorRestart(t *testing.T) {
 	const first, second = "registry.example/web:1", "registry.example/web:2"
 	setSyncedReason := func(app *v1alpha1.Application, reason string) {
 		synced := apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
@@ -202,7 +202,7 @@ func TestDeniedHandOverDoesNotApplyMutatedFields(t *testing.T) {
 }
 
 // The pinned image is kept even if the API server drops another field at each apply, as it does for a disabled feature.
-func TestPinnedImageBesideIgnoredField(t *testing.T) {
+func TestPinnedImageIsKeptIfAPIServerDropsAnotherField(t *testing.T) {
 	const tag = "registry.example/web:1"
 	r, s, _ := newReconciler(t)
 	user := testUser{t, r, s}

@@ -99,7 +99,7 @@ func TestMatchingChildrenCauseNoRequest(t *testing.T) {
 // kind. About 325 are usual. The race detector adds about 50, because it makes sync.Pool drop items at random.
 const maxNoOpAllocations = 400
 
-func TestNoOpAllocations(t *testing.T) {
+func TestNoOpReconcileStaysWithinAllocationLimit(t *testing.T) {
 	r, s := appAtRest(t, false)
 	allocated := testing.AllocsPerRun(100, func() {
 		if err := reconcileWeb(t, r); err != nil {

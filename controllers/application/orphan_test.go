@@ -97,7 +97,7 @@ func TestDeletionOrphansChildren(t *testing.T) {
 
 // A 404 may come from a load balancer. If the operator trusted it and removed the finalizer, the child would be deleted
 // with the Application. The failure of one child does not delay the other.
-func TestOrphaningVerifiesNotFound(t *testing.T) {
+func TestOrphaningDoesNotTrustAnUnverifiedNotFoundResponse(t *testing.T) {
 	for _, listed := range []error{nil, fixture.StatusError(503, metav1.StatusReasonServiceUnavailable, "starting")} {
 		r, s, events := newReconciler(t)
 		app := orphaningApp()

@@ -23,7 +23,7 @@ func unexposed(s *server) {
 	s.store(fixture.Service())
 }
 
-func TestPrune(t *testing.T) {
+func TestServiceIsDeletedWhenSpecNoLongerExposesIt(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	unexposed(s)
 	if err := reconcileWeb(t, r); err != nil {
@@ -35,7 +35,7 @@ func TestPrune(t *testing.T) {
 	}
 }
 
-func TestPruneErrors(t *testing.T) {
+func TestFailedServiceDeletionIsRetried(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		err    error
@@ -96,7 +96,7 @@ func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	}
 }
 
-func TestPruneSkipsService(t *testing.T) {
+func TestForeignTerminatingMissingOrPausedServiceIsNotPruned(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*server)

@@ -92,7 +92,7 @@ func TestUnsupportedDryRunDoesNotBlockApply(t *testing.T) {
 
 // A field of another manager that makes the Service invalid is a conflict under Abort. Under Yield, it is yielded after
 // the Deployment is updated.
-func TestServiceInvalidatedByOtherManager(t *testing.T) {
+func TestOtherManagersFieldThatInvalidatesServiceIsAConflict(t *testing.T) {
 	for policy, want := range map[v1alpha1.ConflictPolicy][]string{
 		v1alpha1.ConflictAbort: {"try Service", "apply status"},
 		v1alpha1.ConflictYield: {"try Service", "apply Deployment", "apply Service"},

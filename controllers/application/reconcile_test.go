@@ -28,7 +28,7 @@ func expectRequests(t testing.TB, s *server, want ...string) {
 	}
 }
 
-func TestReconcileCreates(t *testing.T) {
+func TestReconcileCreatesChildrenAndAppliesStatus(t *testing.T) {
 	r, s, events := newReconciler(t)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func TestReconcileCreates(t *testing.T) {
 
 // Each case makes a request fail, and checks which requests are still sent. Every failure is retried: a failure of the
 // operator itself through a returned error, and all others through RequeueAfter.
-func TestReconcileErrors(t *testing.T) {
+func TestReconcileRetriesEveryFailedRequest(t *testing.T) {
 	unexpected := errors.New("surprise")
 	all := []string{"apply Deployment", "apply Service", "apply status"}
 	children := all[:2]
@@ -102,7 +102,7 @@ func TestReconcileErrors(t *testing.T) {
 }
 
 // An event that does not affect a rejected write does not trigger its retry early.
-func TestEventDoesNotAdvanceRetry(t *testing.T) {
+func TestUnrelatedWatchEventDoesNotRetryRejectedWriteEarly(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.fails["apply Deployment"] = fixture.Invalid()
@@ -256,7 +256,7 @@ func TestMemoryOfDeletedApplicationIsFreed(t *testing.T) {
 
 // If an object with the child's name exists, the status names its controller. The Application is stalled unless that
 // object is about to disappear.
-func TestNameTakenByForeignObject(t *testing.T) {
+func TestStatusNamesControllerOfForeignObjectWithChildName(t *testing.T) {
 	owner := func(apiVersion, kind, name string) []metav1.OwnerReference {
 		return []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: name, UID: "other", Controller: new(true)}}
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // Every failure is retried with back-off, and a transient one is reported if it keeps recurring.
-func TestRetryOfChild(t *testing.T) {
+func TestFailedChildWriteIsRetriedWithBackOff(t *testing.T) {
 	for _, c := range []struct {
 		name         string
 		err          error

@@ -62,7 +62,7 @@ func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 
 // After managedFields were cleared, the operator first reclaims the status with one patch under an optimistic lock. It
 // applies the status only after the resulting event.
-func TestReclaimStatus(t *testing.T) {
+func TestStatusIsReclaimedBeforeApplyIfManagedFieldsWereCleared(t *testing.T) {
 	unexpected := errors.New("surprise")
 	for _, c := range []struct {
 		name     string

@@ -31,14 +31,14 @@ func (f *fixture) createWithRival(first string) {
 // version, and otherwise none.
 func (f *fixture) probe() int64 { return oneIf(f.rivalVersion != "") }
 
-func TestCreate(t *testing.T) {
+func TestApplyCreatesMissingObjectAndOwnsItsFields(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.apply(values{"ours", "old"}, ssa.Abort, created)
 		f.wantState(values{"ours", "old"}, owners{operator: f.fields(f.firstField, f.secondField)})
 	})
 }
 
-func TestNoOp(t *testing.T) {
+func TestRepeatedApplyLeavesObjectUnchanged(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		desired := values{"ours", "old"}
 		f.apply(desired, ssa.Abort, created)
@@ -52,7 +52,7 @@ func TestNoOp(t *testing.T) {
 	})
 }
 
-func TestSharedValue(t *testing.T) {
+func TestSharedValueCannotBeChangedAndStaysWithItsOtherOwner(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.createWithRival("same")
 		f.apply(values{"same", "old"}, ssa.Abort, configured)
@@ -66,7 +66,7 @@ func TestSharedValue(t *testing.T) {
 	})
 }
 
-func TestConflict(t *testing.T) {
+func TestConflictBlocksWholeApplyUnderAbort(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.createWithRival("theirs")
 		f.apply(values{"ours", "new"}, ssa.Abort, outcome{ssa.Blocked, f.probe(), f.firstField})
@@ -75,7 +75,7 @@ func TestConflict(t *testing.T) {
 	})
 }
 
-func TestYield(t *testing.T) {
+func TestYieldAppliesAllButConflictingFields(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.createWithRival("theirs")
 		f.apply(values{"ours", "new"}, ssa.Yield, outcome{ssa.Configured, f.probe() + 1, f.firstField})
@@ -88,7 +88,7 @@ func TestYield(t *testing.T) {
 	})
 }
 
-func TestReleaseAfterConflict(t *testing.T) {
+func TestBlockedApplySucceedsAfterOtherManagerReleasesField(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.createWithRival("theirs")
 		f.apply(values{"ours", "new"}, ssa.Abort, outcome{ssa.Blocked, f.probe(), f.firstField})
@@ -98,7 +98,7 @@ func TestReleaseAfterConflict(t *testing.T) {
 	})
 }
 
-func TestReleaseAfterYield(t *testing.T) {
+func TestYieldedFieldIsAppliedAfterOtherManagerReleasesIt(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.createWithRival("theirs")
 		f.apply(values{"ours", "new"}, ssa.Yield, outcome{ssa.Configured, f.probe() + 1, f.firstField})
@@ -108,7 +108,7 @@ func TestReleaseAfterYield(t *testing.T) {
 	})
 }
 
-func TestFieldRemoval(t *testing.T) {
+func TestFieldThatLeavesIntentIsRemovedFromObject(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		f.apply(values{"ours", "old"}, ssa.Abort, created)
 		f.apply(values{first: "ours"}, ssa.Abort, configured)
@@ -117,7 +117,7 @@ func TestFieldRemoval(t *testing.T) {
 	})
 }
 
-func TestSeparateStatusManager(t *testing.T) {
+func TestSpecAndStatusManagersCauseEachOtherNoRequests(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		if f.status == nil {
 			f.t.Skip("the kind has no status")
@@ -134,7 +134,7 @@ func TestSeparateStatusManager(t *testing.T) {
 	})
 }
 
-func TestDryRun(t *testing.T) {
+func TestDryRunDoesNotAffectObjectOrLaterApplies(t *testing.T) {
 	forEachKind(t, func(f *fixture) {
 		dryRun := ssa.Options{DryRun: true}
 		f.applyWith(f.applier, f.desired(f.name, values{second: "old"}), dryRun, created)

@@ -68,8 +68,9 @@ var emptiables = []emptiable{
 	{"custom field without a schema", shape, inShape("free: {a: %s}"), "[b]", "[]", nil},
 }
 
-// TestNullAndEmptyValues changes each field from any value to null or its empty value. The expected result is that of a plain apply.
-func TestNullAndEmptyValues(t *testing.T) {
+// TestNullAndEmptyValuesGiveSameResultAsPlainApply changes each field from any value to null or its empty value. The
+// expected result is that of a plain apply.
+func TestNullAndEmptyValuesGiveSameResultAsPlainApply(t *testing.T) {
 	for _, field := range emptiables {
 		t.Run(field.name, func(t *testing.T) {
 			t.Parallel()

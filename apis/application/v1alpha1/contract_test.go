@@ -125,7 +125,7 @@ func TestContractListsEveryExportedConstant(t *testing.T) {
 	}
 }
 
-func TestSelectorLabels(t *testing.T) {
+func TestSelectorLabelsAreStableAndNotShared(t *testing.T) {
 	labels := v1alpha1.SelectorLabels("web")
 	if diff := cmp.Diff(map[string]string{"app": "web", "owner": "application-operator"}, labels); diff != "" {
 		t.Errorf("the selector labels changed, but a Deployment's selector is immutable (-want +got):\n%s", diff)
@@ -137,7 +137,7 @@ func TestSelectorLabels(t *testing.T) {
 }
 
 // Manifests, JSON paths and printer columns depend on the JSON names.
-func TestJSONNames(t *testing.T) {
+func TestJSONNamesOfFieldsAreStable(t *testing.T) {
 	for _, c := range []struct {
 		of   reflect.Type
 		want string
@@ -157,7 +157,7 @@ func TestJSONNames(t *testing.T) {
 	}
 }
 
-func TestScheme(t *testing.T) {
+func TestAddToSchemeRegistersApplicationKinds(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)

@@ -121,7 +121,7 @@ func formatExclusions(planned *plan.Plan) string {
 }
 
 // For each kind of exclusion, the plan must predict the conflicts and have the right steps under both policies.
-func TestExclusionsAreConflicts(t *testing.T) {
+func TestIncompatibleFieldsOfOtherManagersAreConflicts(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -197,7 +197,7 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 }
 
 // An obstacle without an owner is claimed first, so that the next apply removes it.
-func TestUnownedObstaclesAreClaimed(t *testing.T) {
+func TestUnownedIncompatibleFieldsAreClaimedForRemoval(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -255,7 +255,7 @@ func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 	}
 }
 
-func TestConflictAndExclusionAreReportedTogether(t *testing.T) {
+func TestConflictAndIncompatibleFieldAreReportedTogether(t *testing.T) {
 	s, ours := newServer(t), "{replicas: 3, "+podSpec("nginx:1", "livenessProbe: "+someProbe, "")[1:]
 	s.apply(v1alpha1.FieldManager, ours)
 	s.update("ops", "{replicas: 4, "+podSpec("nginx:1", "livenessProbe: {tcpSocket: {port: 80}}", "")[1:])
@@ -270,7 +270,7 @@ func TestConflictAndExclusionAreReportedTogether(t *testing.T) {
 
 // While another manager owns the old container, a rename would run the program twice. Adding or removing a container is
 // not a rename.
-func TestContainerRenamedByTheIntent(t *testing.T) {
+func TestContainerRenameIsBlockedWhileAnotherManagerOwnsOldContainer(t *testing.T) {
 	const (
 		created = `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [%s]}}}`
 		worker  = `{name: worker, image: "r/worker:1"}`
@@ -319,7 +319,7 @@ func TestContainerRenamedByTheIntent(t *testing.T) {
 }
 
 // After another manager has renamed the container, an apply would add the original container beside the renamed one.
-func TestContainerRenamedByAnotherManager(t *testing.T) {
+func TestContainerRenamedByAnotherManagerIsNotAddedAgain(t *testing.T) {
 	const (
 		created = `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [%s]%s}}}`
 		app     = `{name: app, image: "r/worker:2"}`

@@ -243,7 +243,7 @@ var planTests = []planTest{
 	},
 }
 
-func TestPlan(t *testing.T) {
+func TestPlanHasExpectedStepsConflictsAndOwners(t *testing.T) {
 	for _, c := range planTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -309,7 +309,7 @@ func TestPlanResumesAfterACrash(t *testing.T) {
 }
 
 // If managedFields were cleared, every field is unowned, so an unowned 0 is no evidence of a scale to zero.
-func TestZeroReplicasWithClearedManagedFields(t *testing.T) {
+func TestZeroReplicasConflictWithBeforeFirstApplyIfManagedFieldsWereCleared(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 	s.scaleToZero()
@@ -322,7 +322,7 @@ func TestZeroReplicasWithClearedManagedFields(t *testing.T) {
 }
 
 // A change of values alone needs a full plan if another manager shares a value, or if other fields depend on it.
-func TestPlanWhenOnlyValuesChange(t *testing.T) {
+func TestPlanFindsStepsAndConflictsWhenOnlyValuesChange(t *testing.T) {
 	const rolling, recreating = "strategy: {type: RollingUpdate}, ", "strategy: {type: Recreate}, "
 	const http, metrics = `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: http}]`, `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: metrics}]`
 	for _, c := range []struct {
@@ -366,7 +366,7 @@ func TestPlanCreatesAMissingObject(t *testing.T) {
 }
 
 // A re-created Deployment gets its previous replica count, which is then handed over.
-func TestKeepReplicas(t *testing.T) {
+func TestRecreatedDeploymentGetsPreviousReplicaCount(t *testing.T) {
 	for _, c := range []struct {
 		desired       string
 		before, after int32

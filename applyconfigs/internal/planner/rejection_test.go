@@ -20,7 +20,7 @@ import (
 
 // The intent moves a container that another manager also owns to the init containers. Container names must be unique
 // across both lists, so the remaining container is an obstacle.
-func TestContainerMovedToInitContainers(t *testing.T) {
+func TestSharedContainerBlocksItsMoveToInitContainers(t *testing.T) {
 	const app, proxy = `{name: server, image: "web:1"}`, `{name: proxy, image: "proxy:1"`
 	pod := func(containers string) string {
 		return "{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {" + containers + "}}}"
@@ -78,7 +78,7 @@ func TestContainerMovedToInitContainers(t *testing.T) {
 }
 
 // The diagnosis must find the fields of other managers that caused a rejection, and blame no other field.
-func TestDiagnoseRejection(t *testing.T) {
+func TestDiagnosisBlamesOnlyFieldsThatCausedTheRejection(t *testing.T) {
 	const inApp = "spec.template.spec.containers[0]."
 	cause := func(kind metav1.CauseType, field, message string) metav1.StatusCause {
 		return metav1.StatusCause{Type: kind, Field: field, Message: message}
@@ -276,7 +276,7 @@ func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 
 // Another manager shares one field of a struct that the intent changes. Under Yield, the operator keeps the whole struct:
 // if it kept only a part, the API server would reject the other manager's release of the shared field as invalid.
-func TestYieldKeepsAllOfAPartlySharedObstacle(t *testing.T) {
+func TestYieldLeavesPartlySharedIncompatibleStructUnchanged(t *testing.T) {
 	const localhost, profile = "securityContext: {seccompProfile: {type: Localhost, ", "localhostProfile: a.json}}"
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", localhost+profile, ""))
@@ -336,7 +336,7 @@ func FuzzRefused(f *testing.F) {
 }
 
 // An unowned limit is below the desired request. The limit is reported, and not removed.
-func TestUnownedObstacleIsReportedButNotRemoved(t *testing.T) {
+func TestUnownedFieldThatCausesRejectionIsReportedButNotRemoved(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
 	s.apply("other", "{template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi, cpu: 2}}}]}}}")

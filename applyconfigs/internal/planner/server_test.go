@@ -49,8 +49,8 @@ func (s *realServer) expectOnlyClaims(step plan.Step) {
 	}
 }
 
-// TestOnServer runs the tests that need a real API server, so that they can share one.
-func TestOnServer(t *testing.T) {
+// TestPlansWorkOnRealAPIServer runs the tests that need a real API server, so that they can share one.
+func TestPlansWorkOnRealAPIServer(t *testing.T) {
 	fresh := startServer(t)
 	t.Run("Strategy", func(t *testing.T) { testStrategyOnServer(t, fresh) })
 	t.Run("ServiceAccount", func(t *testing.T) { testServiceAccountOnServer(t, fresh) })

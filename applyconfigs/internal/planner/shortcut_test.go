@@ -13,7 +13,7 @@ import (
 )
 
 // The shortcut changes no result, so no other test would notice if it were never taken.
-func TestCommonEditsTakeTheShortcut(t *testing.T) {
+func TestCommonEditsArePlannedOnTheFastPath(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 	live := s.live()

@@ -23,7 +23,7 @@ func desiredOf(t *testing.T, change func(*v1alpha1.Application)) *Desired {
 }
 
 // The digests cover content, not the generation, which repeats after an etcd restore.
-func TestDigestsOfSpec(t *testing.T) {
+func TestSpecDigestsCoverContentButNotGeneration(t *testing.T) {
 	before := desiredOf(t, func(*v1alpha1.Application) {})
 	for name, c := range map[string]struct {
 		change                      func(*v1alpha1.Application)

@@ -23,7 +23,7 @@ func reconcileWith(s *Syncer, mem *Memory, want *Desired, result *outcome.Result
 	set.detectDrift(c)
 }
 
-func TestDetectDrift(t *testing.T) {
+func TestChangesByOtherClientsAreDetectedAsDrift(t *testing.T) {
 	intents, err := desired.Intents(applyconfigurations.NewTypeConverter(scheme.Scheme), fixture.App())
 	if err != nil {
 		t.Fatal(err)

@@ -31,7 +31,7 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 }
 
 // If the spec was edited while the operator was down, only the differences that the digest covers count as mutations.
-func TestRecoverMutationsAfterEdit(t *testing.T) {
+func TestOnlyMutationsCoveredByDigestAreRecoveredAfterSpecEdit(t *testing.T) {
 	podMutations := map[string]string{".spec.template.spec.hostname": "a b"}
 	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a" + absent}
 	maps.Copy(mutations, podMutations)

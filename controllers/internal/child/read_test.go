@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestLastKnownReplicaCount(t *testing.T) {
+func TestLastKnownReplicaCountComesFromDeploymentOrStatus(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		seen     *int32
@@ -47,7 +47,7 @@ func TestLastKnownReplicaCount(t *testing.T) {
 }
 
 // A child that existed is read from the API server when the caches miss it. Those reads must stop once the child is gone.
-func TestChildExistsUntilGone(t *testing.T) {
+func TestChildIsRememberedUntilItsDeletionIsConfirmed(t *testing.T) {
 	set := new(Syncer).newSet(t.Context(), fixture.App(), &Desired{}, &Memory{})
 	c := set.byID(desired.DeploymentID)
 	if set.observe(c, fixture.Deployment()); !c.mem.exists {

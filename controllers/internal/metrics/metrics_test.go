@@ -170,7 +170,7 @@ func TestLatencyIsObservedOncePerGeneration(t *testing.T) {
 	}
 }
 
-func TestKnownManagers(t *testing.T) {
+func TestUnknownManagersAreLabelledAsOther(t *testing.T) {
 	for value, want := range map[string]string{"kubectl": "kubectl", "zoe": "other", "": "other", "Kubectl": "other"} {
 		if got := outcome.KnownOr(value, knownManagers); got != want {
 			t.Errorf("%q counts as %q, want %q", value, got, want)
@@ -185,7 +185,7 @@ func TestKnownManagers(t *testing.T) {
 }
 
 // rate() would miss the first increment of a new series. Only children can drift, so the kind Application has no series.
-func TestDriftBeginsAtZero(t *testing.T) {
+func TestDriftSeriesStartAtZero(t *testing.T) {
 	got, _ := fixture.Gather(t, New().DriftRepaired)
 	want := map[string]float64{}
 	for _, kind := range []string{"Deployment", "Service", "HorizontalPodAutoscaler", "PodDisruptionBudget", "HTTPRoute"} {
@@ -197,7 +197,7 @@ func TestDriftBeginsAtZero(t *testing.T) {
 }
 
 // Users' queries select series by label values, so each released value must exist, and start at zero.
-func TestReleasedSeriesExist(t *testing.T) {
+func TestSeriesOfEarlierReleasesExistAndStartAtZero(t *testing.T) {
 	got, _ := fixture.Gather(t, New().Collectors()...)
 	children, all := []string{"Deployment", "Service"}, []string{"Application", "Deployment", "Service"}
 	for _, c := range []struct {

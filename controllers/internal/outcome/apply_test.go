@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestOfApply(t *testing.T) {
+func TestApplyErrorsMapToActions(t *testing.T) {
 	for _, c := range []struct {
 		err  error
 		want Action

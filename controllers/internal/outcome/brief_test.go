@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestBriefTruncatesLargeErrors(t *testing.T) {
+func TestLargeAPIErrorsAreTruncated(t *testing.T) {
 	for _, short := range []error{nil, errors.New("local"), fixture.Invalid(), fixture.FieldConflict()} {
 		if got := Brief(short); !errors.Is(got, short) {
 			t.Errorf("%v became %v", short, got)
@@ -62,7 +62,7 @@ func TestBriefTruncatesLargeErrors(t *testing.T) {
 	}
 }
 
-func TestBriefAtTheLimit(t *testing.T) {
+func TestAPIErrorIsTruncatedOnlyBeyondTheLimit(t *testing.T) {
 	for _, c := range []struct {
 		message             int
 		causes              []int

@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestCause(t *testing.T) {
+func TestCauseIsExtractedFromAPIError(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		err  error
@@ -27,7 +27,7 @@ func TestCause(t *testing.T) {
 	}
 }
 
-func TestHasSameCause(t *testing.T) {
+func TestHasSameCauseIgnoresVaryingDetailsOfErrors(t *testing.T) {
 	denied := func(webhook, message string) error {
 		return fixture.StatusError(403, "", `admission webhook "`+webhook+`" denied the request: `+message)
 	}

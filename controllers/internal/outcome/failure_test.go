@@ -83,7 +83,7 @@ func invalidLabel(value string) error {
 		field.ErrorList{field.Invalid(field.NewPath("metadata", "labels"), value, "a valid label must be an empty string or alphanumeric")})
 }
 
-func TestClassify(t *testing.T) {
+func TestErrorsAreClassifiedByKindOfFailure(t *testing.T) {
 	for _, c := range failureCases {
 		t.Run(c.name, func(t *testing.T) {
 			for _, err := range []error{c.err, fmt.Errorf("applying: %w", c.err)} {
@@ -95,7 +95,7 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-func TestFail(t *testing.T) {
+func TestFailedResultRecordsFailureAndKeepsConflicts(t *testing.T) {
 	replicas := ownership.Conflict{Field: ".spec.replicas", Manager: "kubectl"}
 	for _, c := range failureCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -123,7 +123,7 @@ func TestFail(t *testing.T) {
 	}
 }
 
-func TestSchedule(t *testing.T) {
+func TestRetryIsScheduledByKindOfFailure(t *testing.T) {
 	pacer, retry, now := &pace.Pacer{Min: time.Second, Max: time.Minute}, &pace.Retry{}, fixture.Start
 	attempt := func(err error) *Result {
 		result := new(Result).Fail(err)
@@ -153,7 +153,7 @@ func TestSchedule(t *testing.T) {
 }
 
 // A lost race is followed by a watch event. An error that the operator finds in the spec ends only with an edit.
-func TestIsLostRaceAndIsLocal(t *testing.T) {
+func TestLostRacesAndLocallyDetectedErrorsAreRecognized(t *testing.T) {
 	for _, c := range []struct {
 		name                string
 		err                 error
@@ -176,7 +176,7 @@ func TestIsLostRaceAndIsLocal(t *testing.T) {
 	}
 }
 
-func TestFailureReason(t *testing.T) {
+func TestEachFailureMapsToAConditionReason(t *testing.T) {
 	for f, want := range map[Failure]string{
 		FailureTransient:   v1alpha1.ReasonApplyFailed,
 		FailureServer:      v1alpha1.ReasonApplyFailed,

@@ -18,7 +18,7 @@ func spendAll(b *Budget, priority Priority, now time.Time) int {
 	}
 }
 
-func TestBudget(t *testing.T) {
+func TestWriteBudgetLimitsWritesAndRefillsOverTime(t *testing.T) {
 	options := WriteBudget{Burst: fixture.WriteBurst, Interval: fixture.WriteInterval}
 	b := &Budget{}
 	b.Fill(options, [sha256.Size]byte{1})

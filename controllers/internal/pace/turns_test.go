@@ -66,7 +66,7 @@ func TestSlowNamespacesDoNotBlockOthers(t *testing.T) {
 }
 
 // A slow namespace is remembered, and may always run one reconcile at a time.
-func TestSlowNamespaceGetsOneTurn(t *testing.T) {
+func TestSlowNamespaceRunsOneReconcileAtATime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		first, second := client.ObjectKey{Namespace: "hangs", Name: "a"}, client.ObjectKey{Namespace: "hangs", Name: "b"}
 		other := client.ObjectKey{Namespace: "works", Name: "a"}
@@ -97,7 +97,7 @@ func TestSlowNamespaceGetsOneTurn(t *testing.T) {
 	})
 }
 
-func TestOneLargeSpecAtATime(t *testing.T) {
+func TestOnlyOneLargeSpecIsReconciledAtATime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		turns, apps := NewTurns(3), []client.ObjectKey{{Name: "a"}, {Name: "b"}, {Name: "c"}}
 		for _, app := range apps {

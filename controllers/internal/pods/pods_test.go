@@ -35,7 +35,7 @@ const (
 )
 
 // All pod statuses of one row must give the same message.
-func TestDiagnose(t *testing.T) {
+func TestDiagnosisNamesWhyPodsFail(t *testing.T) {
 	for want, statuses := range map[string][]string{
 		"container app cannot pull its image (ImagePullBackOff)": {container(pulling), container("state: {waiting: {reason: ErrImagePull, message: at 12:00}}")},
 		"(InvalidImageName)": {container("state: {waiting: {reason: InvalidImageName}}")},
@@ -74,7 +74,7 @@ func TestDiagnose(t *testing.T) {
 	}
 }
 
-func TestDiagnoseIgnoresTheOrder(t *testing.T) {
+func TestDiagnosisDoesNotDependOnPodOrder(t *testing.T) {
 	pods := []corev1.Pod{podWith(t, container("state: {running: {}}")), podWith(t, container(pulling)),
 		podWith(t, "containerStatuses: [{name: proxy, "+pulling+"}]")}
 	want := diagnose(pods, start).Summary

@@ -61,7 +61,7 @@ func (s *scenario) conflicts(managers ...string) {
 	}
 }
 
-func TestAnnounceConflict(t *testing.T) {
+func TestConflictChangesCauseEvents(t *testing.T) {
 	s := newScenario(t)
 	s.deployment.Outcome, s.deployment.Live = outcome.Created, fixture.Deployment(fixture.Counts(0, 0, 0))
 	s.step("first sync, before the pods exist")
@@ -80,7 +80,7 @@ func TestAnnounceConflict(t *testing.T) {
 	s.step("rolled out", "Normal RolledOut")
 }
 
-func TestAnnounceFirstSync(t *testing.T) {
+func TestFirstSyncCausesEventForRolloutOrConflict(t *testing.T) {
 	newScenario(t).step("the children are already rolled out, as after an upgrade from another operator", "Normal RolledOut")
 
 	s := newScenario(t)
@@ -88,7 +88,7 @@ func TestAnnounceFirstSync(t *testing.T) {
 	s.step("a conflict from the start", "Warning FieldConflict")
 }
 
-func TestAnnounceSynced(t *testing.T) {
+func TestChangesOfSyncedConditionCauseEvents(t *testing.T) {
 	s := newScenario(t)
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Outcome, s.deployment.Message = outcome.NameTaken, "exists"
@@ -113,7 +113,7 @@ func TestAnnounceSynced(t *testing.T) {
 	s.step("the Service is invalid", "Warning Invalid")
 }
 
-func TestAnnounceReady(t *testing.T) {
+func TestChangesOfReadyConditionCauseEvents(t *testing.T) {
 	s := newScenario(t)
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1))
@@ -213,7 +213,7 @@ func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 }
 
 // A different failure causes an Event only with a new generation, because the API server may vary its wording at each retry.
-func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
+func TestChangedFailureMessageCausesEventOnlyWithNewGeneration(t *testing.T) {
 	s := newScenario(t)
 	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.StatusError(422, "", "mistake A")
 	s.step("a mistake", "Warning Invalid")

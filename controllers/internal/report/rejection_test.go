@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestIsDroppedVersion(t *testing.T) {
+func TestErrorsAboutDroppedAPIVersionAreRecognized(t *testing.T) {
 	const to, from = "request to convert CR to an invalid group/version: g/v1", "request to convert CR from an invalid group/version: g/v1, Kind=Application"
 	for _, c := range []struct {
 		err  error

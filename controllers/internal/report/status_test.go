@@ -45,7 +45,7 @@ func TestStatusConflictsIgnoreForeignConditions(t *testing.T) {
 }
 
 // A newly observed generation of one condition needs no write of its own: it is written with the first counts.
-func TestPriorityOfStatusChange(t *testing.T) {
+func TestStatusWritePriorityDependsOnKindOfChange(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*v1alpha1.ApplicationStatus)

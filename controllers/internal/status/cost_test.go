@@ -22,7 +22,7 @@ func jsonList(size int, format string) string {
 }
 
 // The memory that Derive allocates grows at most linearly with the size of the spec.
-func TestDeriveAllocatesLinearly(t *testing.T) {
+func TestDerivingStatusAllocatesLinearly(t *testing.T) {
 	inContainers := func(app *v1alpha1.Application, containers string) {
 		app.Spec.Deployment = fixture.RawJSON(`{"spec":{"template":{"spec":{"containers":` + containers + `}}}}`)
 	}

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestHints(t *testing.T) {
+func TestHintsPointOutLikelyMistakesInSpec(t *testing.T) {
 	const noHTTP = "A probe of container app uses port http, but the container has only app: set spec.portName to it, or correct the probe"
 	for _, c := range []struct {
 		name, spec string
@@ -175,7 +175,7 @@ func TestHintsIgnorePortsOfOtherManagers(t *testing.T) {
 }
 
 // Another manager has renamed the container's port, so the Service reaches no pod.
-func TestHintWhenPortNameIsYielded(t *testing.T) {
+func TestHintSuggestsSettingPortNameIfPortNameIsYielded(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Port, app.Spec.Expose = new(int32(8080)), v1alpha1.ExposeClusterIP
 	deployment, service := unchangedResults()

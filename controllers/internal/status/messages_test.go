@@ -30,7 +30,7 @@ const (
 	byUpdate = metav1.ManagedFieldsOperationUpdate
 )
 
-func TestListConflicts(t *testing.T) {
+func TestConflictListNamesFieldsAndManagersInStableOrder(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
 	for _, c := range []struct {
 		name      string
@@ -80,7 +80,7 @@ func TestListConflicts(t *testing.T) {
 }
 
 // A message names three fields, and counts the rest.
-func TestListConflictsIsBounded(t *testing.T) {
+func TestConflictListLengthIsBounded(t *testing.T) {
 	conflicts := func(n int) (list []ownership.Conflict) {
 		for i := range n {
 			// Each field has two managers: the limit applies to fields, not to managers.
@@ -102,7 +102,7 @@ func TestListConflictsIsBounded(t *testing.T) {
 	}
 }
 
-func TestConflictMessage(t *testing.T) {
+func TestConflictMessageNamesChildAndRemedy(t *testing.T) {
 	child := resultWithConflicts(t, fixture.App(), "Deployment", replicasConflict)
 	child.Live = fixture.Deployment()
 	message := conflictMessage(desired.SourcesOf(fixture.App()), child)
@@ -254,7 +254,7 @@ func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 }
 
 // The advice does not suggest copying an autoscaler's count into the spec, because the autoscaler would soon change it.
-func TestAdviceForReplicaConflicts(t *testing.T) {
+func TestAdviceDoesNotSuggestCopyingAutoscaledReplicaCount(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Replicas = new(int32(3))
 	for manager, want := range map[string]string{
@@ -272,7 +272,7 @@ func TestAdviceForReplicaConflicts(t *testing.T) {
 	}
 }
 
-func TestSentences(t *testing.T) {
+func TestSentencesAreJoinedWithoutEmptyParts(t *testing.T) {
 	if got, want := sentences("It failed: no.", "", "Try again"), "It failed: no. Try again"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -288,7 +288,7 @@ func TestRejectionMessagesBeginWithCapital(t *testing.T) {
 	}
 }
 
-func TestFieldConflicts(t *testing.T) {
+func TestStatusListsAndCountsFieldConflicts(t *testing.T) {
 	deployment := &outcome.Result{Kind: "Deployment", Name: "web", Conflicts: []ownership.Conflict{
 		{Field: ".spec.replicas", Manager: "hpa", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
 		{Field: ".spec.replicas", Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
@@ -311,7 +311,7 @@ func TestFieldConflicts(t *testing.T) {
 }
 
 // The API server would reject a status that is too large.
-func TestStatusSizeIsBounded(t *testing.T) {
+func TestStatusStaysWithinSizeLimitWithManyConflicts(t *testing.T) {
 	const conflicts = maxConflicts + 50
 	deployment, service := unchangedResults()
 	long := strings.Repeat("x", 1<<16)

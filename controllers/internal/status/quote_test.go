@@ -57,7 +57,7 @@ func messageFor(err error) string {
 }
 
 // Text from the API server or a webhook can have any length.
-func TestQuoteIsBounded(t *testing.T) {
+func TestQuotedServerMessageIsBounded(t *testing.T) {
 	long := strings.Repeat("x", 1<<14)
 	causes := slices.Repeat([]metav1.StatusCause{{Field: long, Message: long}}, 100)
 	for i := range causes {

@@ -25,7 +25,7 @@ import (
 )
 
 // The message names the child, and quotes the API server.
-func TestRejectionMessage(t *testing.T) {
+func TestRejectionMessageNamesChildAndQuotesAPIServer(t *testing.T) {
 	for want, err := range map[string]error{
 		`failed at webhook "check.example.com": Int`: fixture.WebhookFailed(40522),
 		`etcdserver: request timed out`:              fixture.StatusError(500, "", "etcdserver: request timed out"),
@@ -46,7 +46,7 @@ func TestRejectionMessage(t *testing.T) {
 	}
 }
 
-func TestLocalRejectionMessage(t *testing.T) {
+func TestLocallyDetectedInvalidChildIsReportedAsPredictedRejection(t *testing.T) {
 	result := resultWithConflicts(t, fixture.App(), "Deployment").Fail(fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid))
 	if got := rejectionMessage(nil, result); !strings.HasPrefix(got, "The API server would reject Deployment web: ") {
 		t.Errorf("got %q", got)
@@ -54,7 +54,7 @@ func TestLocalRejectionMessage(t *testing.T) {
 }
 
 // The message omits the ports and times of a network error.
-func TestTransientErrorMessage(t *testing.T) {
+func TestTransientErrorMessageOmitsPortsAndTimes(t *testing.T) {
 	for want, err := range map[string]error{
 		"Writing Deployment web keeps failing: the API server did not respond in time. The operator keeps trying":                       fmt.Errorf("limiter: %w", context.DeadlineExceeded),
 		"Writing Deployment web keeps failing: the API server responded with 503 Service Unavailable. The operator keeps trying":        apierrors.NewServiceUnavailable("shutting down"),

@@ -57,7 +57,7 @@ func TestPausedRolloutNamesOwnerOfPause(t *testing.T) {
 	}
 }
 
-func TestObserveRollout(t *testing.T) {
+func TestRolloutProgressAndAvailabilityFollowDeploymentStatus(t *testing.T) {
 	const (
 		yes, no, unsure = metav1.ConditionTrue, metav1.ConditionFalse, metav1.ConditionUnknown
 		available       = "MinimumReplicasAvailable"

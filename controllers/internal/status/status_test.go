@@ -56,7 +56,7 @@ func kstatus(app *v1alpha1.Application) string {
 }
 
 // The test combines every outcome of the Deployment with every state of its rollout.
-func TestDeriveStatus(t *testing.T) {
+func TestConditionsFollowDeploymentOutcomeAndRolloutState(t *testing.T) {
 	for _, outcome := range outcomeCases {
 		for _, rollout := range rollouts {
 			t.Run(outcome.name+", "+rollout.name, func(t *testing.T) {
@@ -197,7 +197,7 @@ func TestInvalidSelectorAllocatesLittle(t *testing.T) {
 	}
 }
 
-func TestDeriveStatusReportsChildren(t *testing.T) {
+func TestDerivedStatusReportsChildren(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
 	status := Derive(app, "", fixture.Start, deployment, service)
@@ -221,7 +221,7 @@ func TestDeriveStatusReportsChildren(t *testing.T) {
 }
 
 // For an unchanged cluster, the derived status equals the stored one, so nothing is written.
-func TestDeriveStatusIsStable(t *testing.T) {
+func TestDerivedStatusIsStable(t *testing.T) {
 	for _, outcome := range outcomeCases {
 		for _, rollout := range rollouts {
 			app := fixture.App()
@@ -282,7 +282,7 @@ func TestTransitionTimeChangesOnlyWithConditionStatus(t *testing.T) {
 
 // Until the Deployment controller has observed a change, the condition Available describes the previous generation, and
 // kubectl wait must not accept it for the new one.
-func TestAvailableKeepsGenerationUntilObserved(t *testing.T) {
+func TestAvailableConditionKeepsOldGenerationUntilDeploymentChangeIsObserved(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
 	derive := func(live *appsv1.Deployment, want int64) {

@@ -54,7 +54,7 @@ func (c *outcomeCase) resultFor(kind string) *outcome.Result {
 	return &result
 }
 
-func TestSyncedState(t *testing.T) {
+func TestSyncedConditionFollowsOutcomeOfEachChild(t *testing.T) {
 	_, fine := unchangedResults()
 	for _, c := range outcomeCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -157,7 +157,7 @@ func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 	}
 }
 
-func TestSyncedStateWhilePaused(t *testing.T) {
+func TestSyncedConditionOfPausedApplicationReflectsChildren(t *testing.T) {
 	paused := fixture.App()
 	paused.Spec.Paused = true
 	deployment, service := unchangedResults()
@@ -190,7 +190,7 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 	}
 }
 
-func TestReadyStateKeepsUnknown(t *testing.T) {
+func TestReadyIsUnknownIfSyncedIsUnknown(t *testing.T) {
 	work := observeRollout(fixture.Deployment())
 	if got := readyState(state{status: unknown, reason: "Why", message: "m"}, work); got.status != unknown ||
 		got.reason != "Why" || got.message != "m" {
@@ -229,7 +229,7 @@ func resultWithConflicts(t *testing.T, app *v1alpha1.Application, kind string, c
 }
 
 // The message names the children that exist, and explains how to scale if spec.replicas is not set.
-func TestSyncedMessage(t *testing.T) {
+func TestSyncedMessageNamesChildrenAndExplainsScaling(t *testing.T) {
 	const one = "Deployment web matches the spec"
 	counted := v1alpha1.ApplicationSpec{Replicas: new(int32(2))}
 	for _, c := range []struct {

@@ -13,7 +13,7 @@ import (
 )
 
 // The cause names the fields that keep changing, unless the child keeps being deleted.
-func TestThrottlingCause(t *testing.T) {
+func TestThrottlingCauseNamesChangingFieldsOrRepeatedDeletion(t *testing.T) {
 	const undone = "The operator's changes to Deployment web keep being undone, so it writes less often. "
 	changed := ownership.Difference{Changed: leaves(".a", ".b")}
 	for _, c := range []struct {
@@ -33,7 +33,7 @@ func TestThrottlingCause(t *testing.T) {
 	}
 }
 
-func TestLikelyWriter(t *testing.T) {
+func TestThrottlingCauseNamesLikelyWriter(t *testing.T) {
 	live := fixture.Deployment()
 	changed := ownership.Difference{Changed: leaves(".a"), Missing: leaves(), Extra: leaves(), Reordered: leaves()}
 	owned, removed := changed, changed

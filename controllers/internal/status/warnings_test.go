@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestSpecField(t *testing.T) {
+func TestWarningsMapChildFieldToSpecField(t *testing.T) {
 	const app = `.spec.template.spec.containers[name="app"]`
 	for _, c := range []struct{ kind, field, want string }{
 		{"Deployment", ".spec.replicas", "spec.replicas"},
@@ -39,7 +39,7 @@ func TestSpecField(t *testing.T) {
 	}
 }
 
-func TestConflictWarnings(t *testing.T) {
+func TestConflictWarningsNameFieldsAndOwners(t *testing.T) {
 	on := func(field, manager, subresource string) ownership.Conflict {
 		return ownership.Conflict{Field: field, Manager: manager, Operation: byUpdate, Subresource: subresource}
 	}

@@ -34,8 +34,8 @@ type rule struct {
 	Annotations map[string]string `json:"annotations"`
 }
 
-// TestRules runs the rule unit tests of testdata with promtool, as a user would.
-func TestRules(t *testing.T) {
+// TestPrometheusRulesPassTheirPromtoolTests runs the rule unit tests of testdata with promtool, as a user would.
+func TestPrometheusRulesPassTheirPromtoolTests(t *testing.T) {
 	folder := t.TempDir()
 	rules, err := yaml.Marshal(readRules(t))
 	if err != nil {

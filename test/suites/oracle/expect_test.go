@@ -77,7 +77,7 @@ func liveChild(t *testing.T, app *unstructured.Unstructured, image string, image
 	return &unstructured.Unstructured{Object: content}
 }
 
-func TestExpectedVerdict(t *testing.T) {
+func TestExpectedVerdictFollowsOwnersAndValuesOfFields(t *testing.T) {
 	const notAdoptable, adopted = "an unowned child without consent", "an unowned child with consent"
 	for _, c := range []struct {
 		name   string
@@ -155,9 +155,9 @@ func TestExpectedVerdict(t *testing.T) {
 	}
 }
 
-// TestExcluded checks the conflicts that incompatible fields cause, and the fields that the operator still applies
-// under Yield.
-func TestExcluded(t *testing.T) {
+// TestIncompatibleFieldsCauseConflictsAndAreYielded checks the conflicts that incompatible fields cause, and the fields
+// that the operator still applies under Yield.
+func TestIncompatibleFieldsCauseConflictsAndAreYielded(t *testing.T) {
 	const (
 		variable = mainContainer + `.env[name="A"]`
 		probe    = mainContainer + ".livenessProbe"
@@ -258,14 +258,14 @@ func TestVerdictRequiresToolLabelsOnlyOnPodsThatHaveThem(t *testing.T) {
 	}
 }
 
-func TestVerdictForInvalidChild(t *testing.T) {
+func TestInvalidChildIsExpectedNotToExist(t *testing.T) {
 	app := application(t, "{image: a, deployment: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}}")
 	if got := expectedVerdict(app, deployment, nil); got.exists == nil || *got.exists || got.reason != reasonInvalid {
 		t.Error("an invalid child must have the reason Invalid, and must not exist")
 	}
 }
 
-func TestVerdictForService(t *testing.T) {
+func TestServiceIsExpectedOnlyIfSpecSetsExpose(t *testing.T) {
 	app := application(t, "{image: a, port: 80, expose: ClusterIP}")
 	if got := expectedVerdict(app, service, nil); got.exists == nil || !*got.exists {
 		t.Error("the Service must exist if the spec sets expose")
@@ -280,7 +280,7 @@ func TestVerdictForService(t *testing.T) {
 	}
 }
 
-func TestValid(t *testing.T) {
+func TestValidityCheckRejectsInvalidChildren(t *testing.T) {
 	probe := mainContainer + ".livenessProbe"
 	for name, c := range map[string]struct {
 		kind  string
@@ -318,7 +318,7 @@ func TestValid(t *testing.T) {
 	}
 }
 
-func TestTransitionRules(t *testing.T) {
+func TestTransitionRulesReportForbiddenChangesOfFields(t *testing.T) {
 	const item = mainContainer + `.env[name="A"]`
 	other, us := owner{name: "x", operation: "Update"}, owner{name: operatorName, operation: "Apply"}
 	r := &run{world: &world{history: newHistory(nil)}}
@@ -351,9 +351,9 @@ func TestTransitionRules(t *testing.T) {
 	}
 }
 
-// TestPredictApply checks that a struct's defaults are removed with the operator's last field in it, unless another
-// manager owns a part of the struct.
-func TestPredictApply(t *testing.T) {
+// TestPredictedApplyRemovesDefaultsWithLastOwnedFieldOfStruct checks that a struct's defaults are removed with the
+// operator's last field in it, unless another manager owns a part of the struct.
+func TestPredictedApplyRemovesDefaultsWithLastOwnedFieldOfStruct(t *testing.T) {
 	const probe = mainContainer + ".livenessProbe"
 	live := fields{
 		probe + ".httpGet.path": "/", probe + ".httpGet.port": int64(1), probe + ".httpGet.scheme": "HTTP",
@@ -377,9 +377,9 @@ func TestPredictApply(t *testing.T) {
 	}
 }
 
-// TestConflictWithOwnerOfRemovedMap checks that a claim on a map still conflicts after the map has disappeared with its
+// TestClaimOnRemovedMapStillConflicts checks that a claim on a map still conflicts after the map has disappeared with its
 // last entry.
-func TestConflictWithOwnerOfRemovedMap(t *testing.T) {
+func TestClaimOnRemovedMapStillConflicts(t *testing.T) {
 	const limits = mainContainer + ".resources.limits"
 	owners := ownership{{name: "x", operation: "Update"}: {limits: true}}
 	desired := fields{limits + ".cpu": "500m"}

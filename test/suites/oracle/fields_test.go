@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-func TestFlatten(t *testing.T) {
+func TestObjectIsFlattenedIntoFieldPaths(t *testing.T) {
 	object := map[string]any{
 		"kind": "Deployment",
 		"metadata": map[string]any{
@@ -50,7 +50,7 @@ func TestFlatten(t *testing.T) {
 	}
 }
 
-func TestOwnedPaths(t *testing.T) {
+func TestOwnedPathsAreDecodedFromFieldsV1(t *testing.T) {
 	owned, err := ownedPaths([]byte(`{
 		"f:metadata": {"f:labels": {".": {}, "f:app.kubernetes.io/name": {}}, "f:finalizers": {"v:\"x/y\"": {}}},
 		"f:spec": {"f:ports": {"k:{\"port\":80,\"protocol\":\"TCP\"}": {".": {}, "f:name": {}}}, "f:args": {"i:0": {}}}
@@ -76,7 +76,7 @@ func TestOwnedPaths(t *testing.T) {
 	}
 }
 
-func TestEqual(t *testing.T) {
+func TestFieldValuesAreComparedSemantically(t *testing.T) {
 	for _, c := range []struct {
 		path string
 		a, b any
@@ -97,7 +97,7 @@ func TestEqual(t *testing.T) {
 	}
 }
 
-func TestChanges(t *testing.T) {
+func TestSettingsAreConvertedToJSONPatchOperations(t *testing.T) {
 	live := func() map[string]any {
 		return map[string]any{
 			"metadata": map[string]any{"labels": map[string]any{"owner": "x"}, "ownerReferences": []any{}},
@@ -150,7 +150,7 @@ func TestChanges(t *testing.T) {
 	}
 }
 
-func TestSpecFaults(t *testing.T) {
+func TestContradictionsInSpecAreDetected(t *testing.T) {
 	for name, c := range map[string]struct {
 		spec string
 		want map[string][]string
@@ -197,7 +197,7 @@ func TestSpecFaults(t *testing.T) {
 	}
 }
 
-func TestPartialContent(t *testing.T) {
+func TestSettingsAreConvertedToPartialObjects(t *testing.T) {
 	s := settings{}
 	for _, text := range []string{"deployment.strategy=RollingUpdate", "deployment.surge=2", "deployment.volume.data=cm:conf", "deployment.mount./data=data", "deployment.sidecar=b", "service.affinity=None"} {
 		one, err := parseSetting(text)
@@ -228,7 +228,7 @@ func TestPartialContent(t *testing.T) {
 	}
 }
 
-func TestRetainKeys(t *testing.T) {
+func TestStrategicMergePatchGetsRetainKeysAndDeleteDirectives(t *testing.T) {
 	content, err := childContent(deployment,
 		settings{{key: "strategy", value: "Recreate"}, {key: "volume.data", value: "empty"}, {key: "volume.logs", absent: true}})
 	if err != nil {

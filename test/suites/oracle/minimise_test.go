@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestReduce(t *testing.T) {
+func TestFailingProgramIsReducedToNecessarySteps(t *testing.T) {
 	// The failure needs a create step with an image, followed by a wipe step.
 	fails := func(_ context.Context, p program) *failure {
 		create := slices.IndexFunc(p, func(s step) bool { _, found := s.settings.get("image"); return s.verb == verbCreate && found })

@@ -45,7 +45,7 @@ func TestGeneratedSettingsHaveContent(t *testing.T) {
 	}
 }
 
-func TestParseErrors(t *testing.T) {
+func TestInvalidProgramTextIsRejected(t *testing.T) {
 	for text, want := range map[string]string{
 		"dance":                        `line 1: unknown verb "dance"`,
 		"rest\nrest now":               "line 2: rest takes no settings",

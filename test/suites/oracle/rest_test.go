@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-func TestNeedlessWrite(t *testing.T) {
+func TestNeedlessWritesAreDetected(t *testing.T) {
 	restart := time.Now()
 	sent := func(second int, verb, resource, subresource string, code int) *request {
 		var event cluster.Event

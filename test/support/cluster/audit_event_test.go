@@ -2,7 +2,7 @@ package cluster
 
 import "testing"
 
-func TestForcedParsesTheForceParameter(t *testing.T) {
+func TestAuditEventIsForcedAccordingToItsForceParameter(t *testing.T) {
 	for uri, want := range map[string]bool{
 		"/web?fieldManager=x&force=true":  true,
 		"/web?force=True":                 true,

@@ -145,7 +145,7 @@ func TestFailedStartLeavesNoFiles(t *testing.T) {
 	}
 }
 
-func TestStartedProcess(t *testing.T) {
+func TestStartedProcessIsLoggedAndStopsWithCluster(t *testing.T) {
 	c, err := withoutControlPlane()
 	if err != nil {
 		t.Fatal(err)

@@ -195,7 +195,7 @@ func TestFirstMatchingRuleApplies(t *testing.T) {
 	g.Expect([]int{other.Hits(), first.Hits(), second.Hits()}).To(Equal([]int{0, 1, 0}))
 }
 
-func TestWatch(t *testing.T) {
+func TestWatchEventsAreStreamedUntilAFaultBreaksTheConnection(t *testing.T) {
 	const event = `{"type":"ADDED","object":` + configMap + `}`
 	watch := func(t *testing.T, proxy *Proxy) *bufio.Reader {
 		t.Helper()

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-func TestExpectValidWrite(t *testing.T) {
+func TestExpectValidWriteAcceptsOnlyPermittedOperatorWrites(t *testing.T) {
 	RegisterTestingT(t)
 	const (
 		operator, handover, status = v1alpha1.FieldManager, v1alpha1.FieldManagerHandover, v1alpha1.FieldManagerStatus

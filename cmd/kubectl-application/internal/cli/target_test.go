@@ -9,9 +9,9 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-// TestTargetRepeatsFlagsWithoutSecrets checks that a printed command addresses the same cluster as the same user, and
-// contains no token or password.
-func TestTargetRepeatsFlagsWithoutSecrets(t *testing.T) {
+// TestPrintedCommandsRepeatConnectionFlagsWithoutSecrets checks that a printed command addresses the same cluster as
+// the same user, and contains no token or password.
+func TestPrintedCommandsRepeatConnectionFlagsWithoutSecrets(t *testing.T) {
 	for want, args := range map[string][]string{
 		"kubectl x --namespace=shop":                                                  {"--color=never", "-n", "other"},
 		"kubectl x --namespace=shop --cluster=staging --user=admin":                   {"--user=admin", "--cluster", "staging"},

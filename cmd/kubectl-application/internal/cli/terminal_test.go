@@ -76,7 +76,7 @@ func TestSupportsEscapesDetectsPlainConsoles(t *testing.T) {
 	}
 }
 
-func TestFitKeepsTheBeginningAndTheNextCommand(t *testing.T) {
+func TestOutputCutToTerminalHeightKeepsItsBeginningAndTheNextCommand(t *testing.T) {
 	const list = "a\nb\nc\nd\ne\nf\n\nNext:\n  do\n"
 	for _, test := range []struct {
 		height, reserved int

@@ -15,7 +15,7 @@ import (
 
 func oneKind() []schema.GroupVersionKind { return []schema.GroupVersionKind{AutoscalerKind} }
 
-func TestAfterChangesPausesBetweenSlowCalls(t *testing.T) {
+func TestWatchPausesBetweenSlowCallbacks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
@@ -35,8 +35,8 @@ func TestAfterChangesPausesBetweenSlowCalls(t *testing.T) {
 	})
 }
 
-// TestAfterChangesReactsAtOnceAfterAQuietPeriod checks that slow calls cause no delay once their cooldown has passed.
-func TestAfterChangesReactsAtOnceAfterAQuietPeriod(t *testing.T) {
+// TestWatchReactsAtOnceAfterAQuietPeriod checks that slow calls cause no delay once their cooldown has passed.
+func TestWatchReactsAtOnceAfterAQuietPeriod(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 		defer cancel()
@@ -60,8 +60,8 @@ func TestAfterChangesReactsAtOnceAfterAQuietPeriod(t *testing.T) {
 	})
 }
 
-// TestAfterChangesRecoversQuicklyFromOneSlowCall imitates a starting API server, which delays one read by some seconds.
-func TestAfterChangesRecoversQuicklyFromOneSlowCall(t *testing.T) {
+// TestWatchRecoversQuicklyFromOneSlowCallback imitates a starting API server, which delays one read by some seconds.
+func TestWatchRecoversQuicklyFromOneSlowCallback(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 		defer cancel()
@@ -88,7 +88,7 @@ func TestAfterChangesRecoversQuicklyFromOneSlowCall(t *testing.T) {
 	})
 }
 
-func TestAfterChangesPollsWithBackoffIfWatchIsForbidden(t *testing.T) {
+func TestForbiddenWatchFallsBackToPollingWithBackoff(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()

@@ -10,9 +10,9 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestApplierCanOverwriteFieldsAfterGiveBack checks that the Application's applier can change the fields that the
+// TestApplierCanOverwriteFieldsThatWereGivenBackToIt checks that the Application's applier can change the fields that the
 // plugin has patched without a conflict, and that applying the old file restores the old values.
-func TestApplierCanOverwriteFieldsAfterGiveBack(t *testing.T) {
+func TestApplierCanOverwriteFieldsThatWereGivenBackToIt(t *testing.T) {
 	const old = "{image: a, args: [b], env: [{name: A, value: x}], livenessProbe: {httpGet: {port: 80}}}"
 	for name, c := range map[string]struct {
 		applied string

@@ -79,9 +79,9 @@ func applicationOnServer(
 	return &state.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
 }
 
-// TestKeepReportsAConflictIfTheServerDropsTheChange imitates a policy or an older CustomResourceDefinition, which makes
-// the API server accept a change without storing it.
-func TestKeepReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
+// TestKeepCommandReportsAConflictIfTheServerDropsTheChange imitates a policy or an older CustomResourceDefinition,
+// which makes the API server accept a change without storing it.
+func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	s, c, _ := applicationOnServer(t, func(_ *fieldserver.Server, options *client.PatchOptions) error {
 		if len(options.DryRun) == 0 {
 			t.Error("the patch was not a dry run")
@@ -97,9 +97,9 @@ func TestKeepReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	}
 }
 
-// TestInterruptedKeepStillGivesFieldsBack guards against the plugin remaining an owner of the changed fields, which
+// TestInterruptedKeepCommandStillGivesFieldsBack guards against the plugin remaining an owner of the changed fields, which
 // would make every later apply conflict.
-func TestInterruptedKeepStillGivesFieldsBack(t *testing.T) {
+func TestInterruptedKeepCommandStillGivesFieldsBack(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	s, c, server := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
 		interrupt()

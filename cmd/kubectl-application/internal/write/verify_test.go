@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestDiscardedFieldFindsChangesThatWereNotStored(t *testing.T) {
+func TestChangesThatTheServerDidNotStoreAreDetected(t *testing.T) {
 	for name, tc := range map[string]struct{ before, planned, stored, want string }{
 		"a stored value":         {"{image: a}", "{image: b}", "{image: b}", ""},
 		"a pinned image":         {"{image: a}", "{image: b}", "{image: b@sha256}", ""},

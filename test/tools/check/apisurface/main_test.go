@@ -98,7 +98,7 @@ func TestRecordedListIsSorted(t *testing.T) {
 	}
 }
 
-func TestFlagsFromHelp(t *testing.T) {
+func TestFlagsAreReadFromHelpText(t *testing.T) {
 	var help bytes.Buffer
 	goFlags := flag.NewFlagSet("", flag.ContinueOnError)
 	goFlags.SetOutput(&help)
@@ -126,7 +126,7 @@ func TestFlagsFromHelp(t *testing.T) {
 	})
 }
 
-func TestJSONKeys(t *testing.T) {
+func TestJSONKeysAreReadFromTypesWithDirective(t *testing.T) {
 	source := strings.ReplaceAll(`package p
 
 // list is marked.
@@ -168,13 +168,13 @@ type unmarked struct{ Op string 'json:"op"' }
 	})
 }
 
-func TestMetricsFromTable(t *testing.T) {
+func TestMetricsAreReadFromDocumentationTable(t *testing.T) {
 	got := surface{}
 	got.addMetrics("| metric | type | labels | help |\n| `a_total` | counter | `kind`, `direction` | A. |\n| `b_seconds` | histogram |  | B. |\n")
 	expectSurface(t, got, surface{"metric a_total": "counter {direction,kind}", "metric b_seconds": "histogram {}"})
 }
 
-func TestEntriesFromFiles(t *testing.T) {
+func TestAPISurfaceEntriesAreReadFromSourceFiles(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		derive func(tree, surface) error

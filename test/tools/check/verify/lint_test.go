@@ -24,9 +24,10 @@ import (
 
 const root = "../../../.."
 
-// TestLintRules runs the linter on testdata/lint, a small repository that violates each custom rule. It expects exactly
-// the findings that are marked there with comments of the form: // want "part of the message".
-func TestLintRules(t *testing.T) {
+// TestCustomLintRulesReportExactlyTheExpectedFindings runs the linter on testdata/lint, a small repository that
+// violates each custom rule. It expects exactly the findings that are marked there with comments of the form: // want
+// "part of the message".
+func TestCustomLintRulesReportExactlyTheExpectedFindings(t *testing.T) {
 	linter := os.Getenv("GOLANGCI_LINT")
 	if linter == "" {
 		t.Skip("GOLANGCI_LINT is not set; `make verify` runs this test")

@@ -38,8 +38,9 @@ var (
 	notAnchor = regexp.MustCompile(`[^\p{L}\p{N}\- _]`)
 )
 
-// TestManual checks that each page of the manual is short, that the front page lists its pages, and that each link has a target.
-func TestManual(t *testing.T) {
+// TestManualPagesAreShortListedAndHaveValidLinks checks that each page of the manual is short, that the front page
+// lists its pages, and that each link has a target.
+func TestManualPagesAreShortListedAndHaveValidLinks(t *testing.T) {
 	anchors, texts := map[string][]string{}, pages(t)
 	front := texts["README.md"]
 	for path, content := range texts {

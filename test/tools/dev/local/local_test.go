@@ -46,7 +46,7 @@ func newState(t *testing.T) *state {
 	return s
 }
 
-func TestUpStartsOneClusterAndDownStopsIt(t *testing.T) {
+func TestUpCommandStartsOneClusterAndDownCommandStopsIt(t *testing.T) {
 	g := NewWithT(t)
 	s := newState(t)
 	var out bytes.Buffer
@@ -116,7 +116,7 @@ func testRunInBackground(t *testing.T, s *state) {
 	})
 }
 
-func TestInterruptedUpLeavesNoCluster(t *testing.T) {
+func TestInterruptedUpCommandLeavesNoCluster(t *testing.T) {
 	g := NewWithT(t)
 	s := newState(t)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -132,7 +132,7 @@ func TestInterruptedUpLeavesNoCluster(t *testing.T) {
 	g.Expect(s.kubeconfig()).NotTo(BeAnExistingFile())
 }
 
-func TestFailedUpReportsTheCause(t *testing.T) {
+func TestFailedUpCommandReportsTheCause(t *testing.T) {
 	g := NewWithT(t)
 	s := newState(t)
 	assets := t.TempDir()
@@ -141,7 +141,7 @@ func TestFailedUpReportsTheCause(t *testing.T) {
 	g.Expect(up(t.Context(), t.Output(), s)).To(MatchError(And(ContainSubstring("kube-apiserver exited unexpectedly"), ContainSubstring("no luck"))))
 }
 
-func TestRun(t *testing.T) {
+func TestRunCommandStartsAndStopsOperatorAndCluster(t *testing.T) {
 	t.Run("stops the operator gracefully and then the cluster when interrupted", func(t *testing.T) {
 		g := NewWithT(t)
 		s := newState(t)
@@ -166,7 +166,7 @@ func TestDemoFailsIfTheOperatorExits(t *testing.T) {
 		To(MatchError(And(ContainSubstring("the operator exited unexpectedly"), ContainSubstring("sorry"))))
 }
 
-func TestShellJoin(t *testing.T) {
+func TestShellJoinQuotesSpecialArguments(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(shellJoin([]string{"get", "a/b", "--output=jsonpath={.x}", "it's", ""})).To(Equal(`get a/b --output='jsonpath={.x}' 'it'\''s' ''`))
 }

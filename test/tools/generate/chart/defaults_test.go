@@ -24,7 +24,7 @@ var helmFunctions = gotemplate.FuncMap{
 	},
 }
 
-func TestDefaultsTemplate(t *testing.T) {
+func TestDefaultsTemplateFillsInOnlyMissingNewerValues(t *testing.T) {
 	const defaults = `{old: {a: 1, added: true}, labels: {a: b, c: d}, new-group: {inner: {text: 'a "}}"', list: [1]}}}`
 	folder := t.TempDir()
 	for name, content := range map[string]string{

@@ -46,7 +46,7 @@ func wantFailure(t *testing.T, err error, text string) {
 	}
 }
 
-func TestChanges(t *testing.T) {
+func TestOnlyIncompatibleAPIChangesFailTheCheck(t *testing.T) {
 	const (
 		plan     = "type Plan struct{ Steps []string }; func (*Plan) Run() {}"
 		internal = `import "example.com/m/internal/b"; `
@@ -96,7 +96,7 @@ func TestChanges(t *testing.T) {
 	}
 }
 
-func TestAcceptedDifferences(t *testing.T) {
+func TestDifferenceIsAcceptedOnlyWithCommentAndForItsBaseline(t *testing.T) {
 	baselines := t.TempDir()
 	mustRecord(t, sources{"a": "func F() {}; func G() {}"}, filepath.Join(baselines, "v1"))
 	mustRecord(t, sources{"a": "func F() {}"}, filepath.Join(baselines, "v2"))

@@ -100,7 +100,7 @@ func TestOversizedInputIsRejectedEarly(t *testing.T) {
 	}
 }
 
-func TestLimitsAdmitTheLargestRequest(t *testing.T) {
+func TestInputLimitsAdmitTheLargestAPIRequest(t *testing.T) {
 	for name, content := range map[string]string{
 		"3 MiB of text":              configMap("a", "data: {x: "+strings.Repeat("x", 3<<20)+"}"),
 		"a script with & and *":      configMap("a", "data:\n  x: |\n"+strings.Repeat("    a >&2 n*2\n", 250_000)),

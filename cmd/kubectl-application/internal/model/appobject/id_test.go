@@ -2,7 +2,7 @@ package appobject
 
 import "testing"
 
-func TestSetAcceptsOnlyKnownObjects(t *testing.T) {
+func TestIDSetMethodAcceptsOnlyKnownObjects(t *testing.T) {
 	for _, name := range []string{"deployment", "service", "application", "status"} {
 		var object ID
 		if err := object.Set(name); err != nil || object.String() != name {

@@ -63,7 +63,7 @@ func TestParsePathSortsKeys(t *testing.T) {
 }
 
 // A shell strips the double quotes from a path unless the user quotes the whole argument.
-func TestParsePathWithoutQuotes(t *testing.T) {
+func TestParsePathAcceptsKeysWithoutQuotes(t *testing.T) {
 	for text, want := range map[string]string{
 		inApp + ".env[name=1].value":                         inApp + `.env[name="1"].value`,
 		inApp + ".ports[containerPort=53,protocol=UDP].name": inApp + `.ports[containerPort=53,protocol="UDP"].name`,
@@ -81,7 +81,7 @@ func TestParsePathWithoutQuotes(t *testing.T) {
 	}
 }
 
-func TestParsePathErrors(t *testing.T) {
+func TestParsePathRejectsInvalidPaths(t *testing.T) {
 	for _, text := range []string{
 		"", "spec", ".", ".nonsense", ".spec.nonsense", ".spec..replicas", ".spec.replicas.more", ".spec.replicas[0]", ".spec[0]",
 		inApp + "image", inApp + `.env[name]`, inApp + `.env[name=]`, inApp + `.env[name="A]`, inApp + `.env[name="A"x].value`,
@@ -96,7 +96,7 @@ func TestParsePathErrors(t *testing.T) {
 }
 
 // Every path of a Deployment's field set is unchanged after it is printed and parsed.
-func TestParsePathRoundTrip(t *testing.T) {
+func TestPathIsUnchangedAfterPrintingAndParsing(t *testing.T) {
 	object := &unstructured.Unstructured{}
 	content, err := yaml.YAMLToJSON([]byte(`apiVersion: apps/v1
 kind: Deployment

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
-func TestSkipReason(t *testing.T) {
+func TestChildExplainsWhyOperatorDoesNotWriteLiveObject(t *testing.T) {
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop", UID: "u-1"}, Spec: v1alpha1.ApplicationSpec{Image: "x"}}
 	ours := metav1.OwnerReference{APIVersion: v1alpha1.SchemeGroupVersion.String(), Kind: v1alpha1.Kind, Name: "web", UID: "u-1", Controller: new(true)}
 	earlier, foreign := ours, ours

@@ -66,7 +66,7 @@ func valueAndOwners(t *testing.T, w *childtest.World, path string) string {
 	return fmt.Sprintf("%v: %s", value, words.Managers(owners))
 }
 
-func TestTake(t *testing.T) {
+func TestTakeCommandRemovesClaimsOfOtherManagers(t *testing.T) {
 	t.Run("removes the other manager's claim on a conflicting field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", theirs)
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image}...)))
@@ -132,7 +132,7 @@ func TestTake(t *testing.T) {
 }
 
 // Fields that come from spec.deployment can be taken and given like any other field.
-func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
+func TestFieldsOfPartialDeploymentCanBeTakenAndGiven(t *testing.T) {
 	const (
 		with    = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours, args: [ours]}]}}}}}"
 		without = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours}]}}}}}"
@@ -161,7 +161,7 @@ func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
 }
 
 // The spec does not set valueFrom, but the field must be removed before the desired value can be applied.
-func TestTakeFieldThatExcludesDesiredField(t *testing.T) {
+func TestFieldThatExcludesDesiredFieldCanBeTaken(t *testing.T) {
 	valueFrom := app + `.env[name="A"].valueFrom.configMapKeyRef`
 	for _, selection := range []*children.Selection{childtest.Select(valueFrom), childtest.Select(variable), {}, {Manager: "kubectl-edit"}} {
 		w := childtest.New(t).Update("kubectl-edit", func(d map[string]any) {
@@ -178,7 +178,7 @@ func TestTakeFieldThatExcludesDesiredField(t *testing.T) {
 }
 
 // Another manager's claims keep the container with the old name alive, so the take must include all of them.
-func TestTakeRemovesRenamedContainer(t *testing.T) {
+func TestTakeCommandRemovesRenamedContainer(t *testing.T) {
 	const renamed = "{image: ours, containerName: web, conflictPolicy: Yield}"
 	w := childtest.New(t)
 	w.Reconcile("{image: ours}")
@@ -192,7 +192,7 @@ func TestTakeRemovesRenamedContainer(t *testing.T) {
 }
 
 // A manager can own a map or a list without owning any of its elements.
-func TestTakeWholeMapOrList(t *testing.T) {
+func TestClaimOnWholeMapOrListCanBeTaken(t *testing.T) {
 	for name, fields := range map[string]string{
 		"a list with keys": `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:env":{}}}}}}}`,
 		"a map":            `{"f:metadata":{"f:annotations":{}}}`,
@@ -219,7 +219,7 @@ func TestTakeWholeMapOrList(t *testing.T) {
 	expectEqual(t, "replicas", valueAndOwners(t, w, replicas), `7: "helm" (Apply)`)
 }
 
-func TestGive(t *testing.T) {
+func TestGiveCommandPassesFieldsToAnotherManager(t *testing.T) {
 	helm := &Recipient{Name: "helm"}
 	t.Run("shares a desired field, which stays with the recipient when it leaves the spec", func(t *testing.T) {
 		w := childtest.New(t)
@@ -272,7 +272,7 @@ func TestGive(t *testing.T) {
 	})
 }
 
-func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
+func TestTakeAndGiveCommandsRejectInvalidRequests(t *testing.T) {
 	take := func(fields ...string) func(*children.Child) (*Change, error) {
 		return func(c *children.Child) (*Change, error) { return Take(c, childtest.Select(fields...)) }
 	}

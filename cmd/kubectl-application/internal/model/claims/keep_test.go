@@ -15,7 +15,7 @@ import (
 )
 
 // "keep --unset" removes a field from the spec only if its value stays in the Deployment. Otherwise it fails.
-func TestUnsetNeverLosesLiveValue(t *testing.T) {
+func TestKeepCommandWithUnsetNeverLosesLiveValue(t *testing.T) {
 	const initial = `{image: ours, replicas: 3, args: [ours], env: [{name: A, value: ours}], resources: {limits: {cpu: "1"}}}`
 	for name, tc := range map[string]struct {
 		field string

@@ -11,7 +11,7 @@ import (
 )
 
 // Some conflicts show only when the API server rejects an apply. The plugin takes them from the Application's status.
-func TestReportedConflictLastsWhileReportIsValid(t *testing.T) {
+func TestConflictFromStatusCountsOnlyWhileStatusIsCurrent(t *testing.T) {
 	const limit, requests = app + ".resources.limits.memory", "{image: ours, replicas: 3, resources: {requests: {memory: 128Mi}}}"
 	for name, tc := range map[string]struct {
 		change func(*children.Child)

@@ -12,7 +12,7 @@ import (
 )
 
 // A misspelt field must be an error. Otherwise the command would do nothing and report success.
-func TestCheckFields(t *testing.T) {
+func TestCheckFieldsRejectsMisspeltField(t *testing.T) {
 	w := childtest.New(t).Overwrite("helm", theirs)
 	s := &state.State{App: w.Application(ourSpec), Application: &unstructured.Unstructured{}, Children: []*children.Child{w.Child(ourSpec)}}
 	for field, want := range map[string]string{
@@ -29,7 +29,7 @@ func TestCheckFields(t *testing.T) {
 	}
 }
 
-func TestCheckManager(t *testing.T) {
+func TestCheckManagerRejectsMisspeltManager(t *testing.T) {
 	const sharing, conflicting = "spec: {replicas: 3}", theirs
 	const none = ` owns no field in the objects of Application web: their other managers are "helm"`
 	for name, tc := range map[string]struct{ helm, manager, warning, err string }{

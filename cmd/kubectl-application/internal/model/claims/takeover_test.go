@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-func TestPlanTakeover(t *testing.T) {
+func TestTakeoverMovesOnlyClaimsOnDesiredValuesAndDefaults(t *testing.T) {
 	deployment := func(container string) *unstructured.Unstructured {
 		object := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {`+v1alpha1.AnnotationAdopt+`: web}},

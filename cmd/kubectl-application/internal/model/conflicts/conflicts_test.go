@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-func TestWaysToEndAConflict(t *testing.T) {
+func TestEachConflictListsItsPossibleResolutions(t *testing.T) {
 	for name, want := range map[string][]string{
 		"scaled":           {"keep", "keep --unset", "take"},
 		"autoscaled":       {"keep", "keep --unset", "take", ""},
@@ -60,7 +60,7 @@ func TestWaysToEndAConflict(t *testing.T) {
 
 // A write through the scale subresource has no timestamp in managedFields, so the time comes from the operator's
 // report.
-func TestSinceFallsBackToSyncedCondition(t *testing.T) {
+func TestConflictStartTimeFallsBackToSyncedCondition(t *testing.T) {
 	reported := v1alpha1.FieldConflict{
 		Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate,
 		Subresource: "scale", APIVersion: "apps/v1",

@@ -15,7 +15,7 @@ import (
 )
 
 // Keep sends one dry run for any number of conflicting fields, and only a few more if the API server rejects one field.
-func TestKeepOfManyFieldsNeedsFewDryRuns(t *testing.T) {
+func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
 	const n = 32
 	variables := func(value string) string {
 		all := make([]string, 0, n)

@@ -16,7 +16,7 @@ import (
 )
 
 // The exported manifests have none of the operator's metadata, and importing them yields the original spec.
-func TestExportAndImportRoundTrip(t *testing.T) {
+func TestImportOfExportedManifestsYieldsOriginalSpec(t *testing.T) {
 	for name, spec := range map[string]string{
 		"small": "{image: 'web:1', port: 8080, expose: ClusterIP}",
 		"own": `{image: 'web:1', containerName: web, port: 8080, portName: http, servicePort: 80, expose: NodePort, selector: {matchLabels: {run: web}},
@@ -64,7 +64,7 @@ func TestExportAndImportRoundTrip(t *testing.T) {
 }
 
 // A label with one of the operator's keys but another value was set by another manager, so it stays.
-func TestPlainKeepsLabelsWithOtherValues(t *testing.T) {
+func TestExportKeepsOperatorLabelKeysWithOtherValues(t *testing.T) {
 	app := &v1alpha1.Application{}
 	app.Name = "web"
 	child := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment"}}

@@ -70,7 +70,7 @@ func invalid(problem *validation.Error) error {
 	return apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, "web", validation.ErrorList{problem})
 }
 
-func TestWithout(t *testing.T) {
+func TestServerDefaultsAreRemovedFromObject(t *testing.T) {
 	for name, tc := range map[string]struct{ live, want string }{
 		"only defaults":                         {"{type: ClusterIP, clusterIP: 10.0.0.1, ports: [{port: 80, protocol: TCP, targetPort: 80}]}", "{clusterIP: 10.0.0.1, ports: [{port: 80}]}"},
 		"headless Service":                      {"{type: ClusterIP, clusterIP: None, clusterIPs: [None], policy: SingleStack, selector: {a: b}}", "{clusterIP: None, clusterIPs: [None], selector: {a: b}}"},
@@ -132,7 +132,7 @@ func TestFieldsThatPolicyRequiresAreKept(t *testing.T) {
 	}
 }
 
-func TestWithoutFailsIfObjectItselfIsRejected(t *testing.T) {
+func TestRemovingDefaultsFailsIfObjectItselfIsRejected(t *testing.T) {
 	live := &unstructured.Unstructured{Object: map[string]any{"kind": "Service", "spec": parse(t, "{type: X}")}}
 	for name, response := range map[string]error{
 		"forbidden":        apierrors.NewForbidden(schema.GroupResource{}, "web", nil),

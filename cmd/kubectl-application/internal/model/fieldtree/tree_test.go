@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 )
 
-func TestFieldsThatNeverHaveOwners(t *testing.T) {
+func TestIdentityAndServerMetadataFieldsAreUntracked(t *testing.T) {
 	object := parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: b, uid: c, resourceVersion: "1", generation: 2, creationTimestamp: null, labels: {x: y}}, data: {k: v}}`)
 	tree := build(object, kindOf(t, object))
 	for _, path := range []string{
@@ -51,7 +51,7 @@ spec: {strategy: {type: RollingUpdate}}
 	}
 }
 
-func TestEntriesThatCannotBeRead(t *testing.T) {
+func TestUnreadableManagedFieldsEntriesAreReportedAsProblems(t *testing.T) {
 	object := parse(t, `
 apiVersion: v1
 kind: ConfigMap
@@ -161,7 +161,7 @@ spec:
 	}
 }
 
-func TestKeyComesFirst(t *testing.T) {
+func TestKeyFieldComesFirstInListItem(t *testing.T) {
 	object := parse(t, deploymentManifest)
 	var names []string
 	for _, child := range node(build(object, kindOf(t, object)), `.spec.template.spec.containers[name="app"]`).Children {
@@ -172,7 +172,7 @@ func TestKeyComesFirst(t *testing.T) {
 	}
 }
 
-func TestKeepField(t *testing.T) {
+func TestFieldFilterKeepsOnlyMatchingFields(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
 	for _, test := range []struct {
 		field string
@@ -207,7 +207,7 @@ func TestKeepField(t *testing.T) {
 	}
 }
 
-func TestKeepManager(t *testing.T) {
+func TestManagerFilterKeepsOnlyFieldsOfThatManager(t *testing.T) {
 	object := parse(t, deploymentManifest)
 	tree := build(object, kindOf(t, object))
 	if !tree.KeepManager("dns-proxy") {
@@ -238,7 +238,7 @@ func TestKeepManager(t *testing.T) {
 }
 
 // Two filters keep only the fields that both select.
-func TestKeepFieldAndManager(t *testing.T) {
+func TestFieldAndManagerFiltersKeepOnlyFieldsThatBothSelect(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
 	object := parse(t, deploymentManifest)
 	tree := build(object, kindOf(t, object))
@@ -253,7 +253,7 @@ func TestKeepFieldAndManager(t *testing.T) {
 	})
 }
 
-func TestRedact(t *testing.T) {
+func TestRedactHidesOnlySecretValues(t *testing.T) {
 	const secret = "s3cr3t"
 	for _, test := range []struct {
 		name, manifest string
@@ -306,7 +306,7 @@ func TestRedact(t *testing.T) {
 }
 
 // A file may leave out a part of an item's key that the API server would default.
-func TestKeyWithDefault(t *testing.T) {
+func TestListKeyWithDefaultedProtocolMatchesLiveItem(t *testing.T) {
 	object := parse(t, `
 apiVersion: v1
 kind: Service

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-func TestMethodDefaultsToThatOfEarlierApplies(t *testing.T) {
+func TestApplyMethodDefaultsToMethodOfEarlierApplies(t *testing.T) {
 	const annotation = `"f:metadata":{"f:annotations":{"f:kubectl.kubernetes.io/last-applied-configuration":{}}}`
 	entry := func(manager string, operation metav1.ManagedFieldsOperationType, minute int, fields string) metav1.ManagedFieldsEntry {
 		at := metav1.NewTime(time.Unix(int64(60*minute), 0))

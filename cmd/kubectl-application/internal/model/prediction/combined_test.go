@@ -19,7 +19,7 @@ import (
 
 // The combined step produces the same spec as applying the plan's steps one by one. The plans have several steps
 // because the operator must first claim an incompatible field, or hand the replica count over.
-func TestCombinedStepEqualsAllSteps(t *testing.T) {
+func TestSingleDryRunWriteProducesSameSpecAsApplyingEachPlanStep(t *testing.T) {
 	const (
 		identity  = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "
 		container = "template: {spec: {containers: [{name: app, %}]}}}}"

@@ -75,7 +75,7 @@ func replicaSetOf(t *testing.T, s *state.State, number int, containers string) a
 	return rs
 }
 
-func TestRestore(t *testing.T) {
+func TestRollbackCopiesContainerFieldsOfEarlierRevisionIntoSpec(t *testing.T) {
 	const defaults = "timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3"
 	for name, c := range map[string]struct {
 		spec, foreign, container, sidecar, want string
@@ -131,7 +131,7 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-func TestChoose(t *testing.T) {
+func TestRollbackChoosesRequestedOrPreviousRevision(t *testing.T) {
 	for name, c := range map[string]struct {
 		// The Deployment has the image v3, which is also revision 3.
 		specImage    string
@@ -162,7 +162,7 @@ func TestChoose(t *testing.T) {
 	}
 }
 
-func TestMirrorOmitsFieldsOfOtherManagers(t *testing.T) {
+func TestLastAppliedConfigurationGainsNoFieldsOfOtherManagers(t *testing.T) {
 	got := mirror(parse(t, "{image: new, args: [a]}"), parse(t, "{image: new, args: [a], resources: {limits: {cpu: 2}}}"),
 		parse(t, "{image: old, command: [c], resources: {limits: {cpu: 1}}}"), false)
 	if diff := gocmp.Diff(parse(t, "{image: old, command: [c]}"), got); diff != "" {

@@ -63,7 +63,7 @@ func deadlineExpired(sinceWritten time.Duration) change {
 	}
 }
 
-func TestJudge(t *testing.T) {
+func TestRolloutIsJudgedPendingSucceededOrFailed(t *testing.T) {
 	progressing, conflict := notReady(v1alpha1.ReasonProgressing), stalled(v1alpha1.ReasonFieldConflict)
 	newGeneration := func(o *observation) { o.app.Generation++ }
 	hotfix := func(o *observation) { o.imageOwners = "kubectl-set" }
@@ -132,7 +132,7 @@ func TestJudge(t *testing.T) {
 	}
 }
 
-func TestFailureOf(t *testing.T) {
+func TestFailureOfDescribesWhyAPodFails(t *testing.T) {
 	container := func(s corev1.ContainerState) corev1.PodStatus {
 		return corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "app", State: s}}}
 	}

@@ -65,7 +65,7 @@ func source(t *testing.T, object appobject.ID, path string) desired.Source {
 	return found
 }
 
-func TestEdits(t *testing.T) {
+func TestSpecEditsSetAndRemoveDesiredFieldsOfChildren(t *testing.T) {
 	const (
 		container = `.spec.template.spec.containers[name="app"]`
 		proxy     = `.spec.template.spec.containers[name="proxy"]`
@@ -178,7 +178,7 @@ func object(t *testing.T, text string) *unstructured.Unstructured {
 	return object
 }
 
-func TestPut(t *testing.T) {
+func TestPutSetsOrRemovesValueAtPath(t *testing.T) {
 	const port = `.spec.service.spec.ports[port=8080,protocol="TCP"]`
 	ports := func(items string) string { return "{image: a, service: {spec: {ports: [" + items + "]}}}" }
 	for name, c := range map[string]struct {

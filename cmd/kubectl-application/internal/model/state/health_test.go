@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-func TestOfDeployment(t *testing.T) {
+func TestDeploymentHealthSummarizesAvailabilityAndRollout(t *testing.T) {
 	condition := func(kind appsv1.DeploymentConditionType, status corev1.ConditionStatus) appsv1.DeploymentCondition {
 		return appsv1.DeploymentCondition{Type: kind, Status: status}
 	}

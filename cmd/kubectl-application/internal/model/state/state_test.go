@@ -44,7 +44,7 @@ func TestReadAllPodsSendsOneRequestPerKind(t *testing.T) {
 
 // A pod that matches the Deployment's selector but has another controller is omitted, unless ReplicaSets cannot be
 // listed.
-func TestReadPods(t *testing.T) {
+func TestReadPodsOmitsPodsOfOtherControllers(t *testing.T) {
 	labels := map[string]string{"app": "web"}
 	meta := func(name string, owner types.UID) metav1.ObjectMeta {
 		return metav1.ObjectMeta{

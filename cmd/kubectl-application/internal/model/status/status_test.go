@@ -50,7 +50,7 @@ var (
 	running = []corev1.ContainerState{{Running: &corev1.ContainerStateRunning{}}}
 )
 
-func TestNextRecommendsCommandForFirstProblem(t *testing.T) {
+func TestSuggestedCommandAddressesFirstProblem(t *testing.T) {
 	foreign := func(selector string) func(*state.State) {
 		return func(s *state.State) {
 			content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&appsv1.Deployment{
@@ -117,7 +117,7 @@ func TestNextRecommendsCommandForFirstProblem(t *testing.T) {
 	}
 }
 
-func TestYieldedConflictsComeFirstOnlyIfStalledByThem(t *testing.T) {
+func TestSuggestedCommandResolvesYieldedConflictsOnlyIfTheyStallApplication(t *testing.T) {
 	for reason, want := range map[string]string{
 		v1alpha1.ReasonForbidden:     "kubectl application diff web",
 		v1alpha1.ReasonFieldConflict: "kubectl application resolve web",
@@ -134,7 +134,7 @@ func TestYieldedConflictsComeFirstOnlyIfStalledByThem(t *testing.T) {
 }
 
 // If an update is blocked, the Deployment still runs the old image, and the report must show it.
-func TestImagesShowsLiveImageThatDiffersFromSpec(t *testing.T) {
+func TestReportShowsLiveImageThatDiffersFromSpec(t *testing.T) {
 	for live, want := range map[string]string{"registry.example/web:1.4": "registry.example/web:1.4", "old": "old (spec: registry.example/web:1.4)"} {
 		r := New(shell.Target{}, statustest.State(func(s *state.State) {
 			s.Deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "envoy"}, {Name: "app", Image: live}}
@@ -146,7 +146,7 @@ func TestImagesShowsLiveImageThatDiffersFromSpec(t *testing.T) {
 }
 
 // The message of the condition Ready is shown only while pods are unavailable, even if the condition is still False.
-func TestWaitingIsShownUntilAllPodsAreAvailable(t *testing.T) {
+func TestReadyMessageIsShownUntilAllPodsAreAvailable(t *testing.T) {
 	const reason = "Deployment web waits for its pods to become available"
 	for unavailable, want := range map[int32]string{1: reason, 0: ""} {
 		s := statustest.State(func(s *state.State) {
@@ -162,7 +162,7 @@ func TestWaitingIsShownUntilAllPodsAreAvailable(t *testing.T) {
 }
 
 // "kubectl rollout resume" would not last, because the operator would pause the Deployment again.
-func TestNextEditsApplicationIfSpecPausesDeployment(t *testing.T) {
+func TestSuggestedCommandEditsApplicationIfSpecPausesDeployment(t *testing.T) {
 	r := New(shell.Target{}, statustest.State(func(s *state.State) {
 		statustest.PausedRollout(s)
 		s.App.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"paused": true}}`)}
@@ -178,7 +178,7 @@ func TestNextEditsApplicationIfSpecPausesDeployment(t *testing.T) {
 	}
 }
 
-func TestInSync(t *testing.T) {
+func TestReportSaysWhetherApplicationIsInSync(t *testing.T) {
 	yields := func(s *state.State) { s.App.Spec.ConflictPolicy = v1alpha1.ConflictYield }
 	stalls := func(s *state.State) {
 		s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsYielded
@@ -268,7 +268,7 @@ func applied(t *testing.T, change func(container map[string]any)) *unstructured.
 	return live
 }
 
-func TestEvent(t *testing.T) {
+func TestEventCountAndTimeAreReadFromEveryEventFormat(t *testing.T) {
 	about := corev1.ObjectReference{Kind: "Deployment", Name: "web"}
 	for name, event := range map[string]corev1.Event{
 		"Event with the legacy count": {InvolvedObject: about, LastTimestamp: metav1.Time{Time: statustest.Now}, Count: 3},

@@ -17,7 +17,7 @@ func entry(name string, operation metav1.ManagedFieldsOperationType, paths ...fi
 	return managedfields.Entry{Manager: managedfields.Manager{Name: name, Operation: operation}, Fields: fieldpath.NewSet(paths...)}
 }
 
-func TestMigrates(t *testing.T) {
+func TestEachToolMigratesOnlyItsKnownManagedFieldsEntries(t *testing.T) {
 	scale := entry("kubectl", update)
 	scale.Subresource = "scale"
 	entries := managedfields.Entries{
@@ -43,7 +43,7 @@ func TestMigrates(t *testing.T) {
 	}
 }
 
-func TestFileManager(t *testing.T) {
+func TestManagerThatAppliesUsersFileIsInferredFromManagedFields(t *testing.T) {
 	image, port, replicas := fieldpath.MakePathOrDie("spec", "image"), fieldpath.MakePathOrDie("spec", "port"), fieldpath.MakePathOrDie("spec", "replicas")
 	split := managedfields.Entries{entry("images", apply, image), entry("flux", apply, port, replicas)}
 	later := entry("argocd", apply, image)

@@ -31,7 +31,7 @@ func TestHelmReleaseNeedsHelmKeepAnnotation(t *testing.T) {
 	}
 }
 
-func TestGitOps(t *testing.T) {
+func TestGitOpsToolIsRecognizedByItsTrackingLabel(t *testing.T) {
 	for label, want := range map[string]*Tool{
 		"argocd.argoproj.io/instance": ArgoCD, "kustomize.toolkit.fluxcd.io/name": Flux, "helm.toolkit.fluxcd.io/name": FluxHelm,
 		"meta.helm.sh/release-name": nil, "app.kubernetes.io/instance": nil,

@@ -24,7 +24,7 @@ spec:
         env: [{name: A, value: secret-1}, {name: B, valueFrom: {secretKeyRef: {name: public, key: k}}}, {name: C, value: same-secret}]
 `
 
-func TestObjectHidesOnlySecretValues(t *testing.T) {
+func TestRedactedObjectHidesOnlySecretValues(t *testing.T) {
 	object := parse(t, deployment)
 	hidden := show(t, Object(object))
 	if strings.Contains(hidden, "secret-") || strings.Contains(hidden, `"secret"`) || strings.Count(hidden, "'***'") != 4 {
@@ -52,7 +52,7 @@ func TestObjectHidesOnlySecretValues(t *testing.T) {
 	}
 }
 
-func TestPairMarksOnlyChangedSecrets(t *testing.T) {
+func TestRedactedDiffMarksOnlyChangedSecrets(t *testing.T) {
 	before := parse(t, deployment)
 	// Reorder the variables, and change one value.
 	after := parse(t, strings.Replace(strings.Replace(deployment, "{name: A, value: secret-1}, ", "", 1),
@@ -67,7 +67,7 @@ func TestPairMarksOnlyChangedSecrets(t *testing.T) {
 	}
 }
 
-func TestHidesRecognisesSecretPaths(t *testing.T) {
+func TestPathsOfSecretValuesAreRecognized(t *testing.T) {
 	env := []any{"spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "env", fieldpath.KeyByFields("name", "A")}
 	for _, tc := range []struct {
 		path []any

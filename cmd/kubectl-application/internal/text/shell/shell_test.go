@@ -2,7 +2,7 @@ package shell
 
 import "testing"
 
-func TestKubectlQuotesArgumentsAndAddsTheTarget(t *testing.T) {
+func TestPrintedKubectlCommandHasQuotedArgumentsAndTargetFlags(t *testing.T) {
 	for want, c := range map[string]struct {
 		target Target
 		args   []string

@@ -2,7 +2,7 @@ package words
 
 import "testing"
 
-func TestMatchesTreatsOnlyStarAsAWildcard(t *testing.T) {
+func TestOnlyStarIsAWildcardInPatterns(t *testing.T) {
 	for _, tc := range []struct {
 		pattern, name string
 		want          bool

@@ -112,9 +112,9 @@ func TestPreviewsMatchGoldenFiles(t *testing.T) {
 
 const ourSpecRest = "image: ours, replicas: 3, env: [{name: A, value: ours}], args: [ours]}"
 
-// TestTakeWarnsOfAutoscaler checks for a warning, because taking the replica count from an autoscaler can scale down
+// TestTakeCommandWarnsOfAutoscaler checks for a warning, because taking the replica count from an autoscaler can scale down
 // under load, and lasts only until the autoscaler's next write.
-func TestTakeWarnsOfAutoscaler(t *testing.T) {
+func TestTakeCommandWarnsOfAutoscaler(t *testing.T) {
 	for manager, wantsWarning := range map[string]bool{managedfields.Autoscaler.Name: true, "kubectl": false} {
 		change, err := claims.Take(childtest.Scaled(t, manager), childtest.Select(replicas))
 		if err != nil {
@@ -128,8 +128,9 @@ func TestTakeWarnsOfAutoscaler(t *testing.T) {
 	}
 }
 
-// TestKeepLeavesAStatusConflictAndSuggestsTake covers a status field, whose value cannot be copied into the spec.
-func TestKeepLeavesAStatusConflictAndSuggestsTake(t *testing.T) {
+// TestKeepCommandLeavesAStatusConflictAndSuggestsTakeCommand covers a status field, whose value cannot be copied into
+// the spec.
+func TestKeepCommandLeavesAStatusConflictAndSuggestsTakeCommand(t *testing.T) {
 	app := childtest.New(t).Application("{image: ours}")
 	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: v1alpha1.Kind, Name: "web",
 		Field: ".status.phase", Manager: "liar", Operation: "Update", Subresource: "status"}}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestLinkerFlags(t *testing.T) {
+func TestLinkerFlagsStampKubernetesVersion(t *testing.T) {
 	flags := release{version: "v1.37.2", buildDate: "2026-01-02T03:04:05Z"}.linkerFlags()
 	for _, want := range []string{
 		"-X=k8s.io/component-base/version.gitVersion=v1.37.2",
@@ -58,7 +58,7 @@ func TestFingerprintCoversInputs(t *testing.T) {
 	}
 }
 
-func TestUpToDate(t *testing.T) {
+func TestOnlyFinishedBuildOfSameSourcesIsUpToDate(t *testing.T) {
 	folder := t.TempDir()
 	if upToDate(folder, "a") {
 		t.Error("an empty folder is reported as up to date")
