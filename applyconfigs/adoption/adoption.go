@@ -48,8 +48,8 @@ func Consents(live metav1.Object, app *v1alpha1.Application) bool {
 }
 
 // LooksRestored reports whether an object has the operator's labels but no controller, like a child that was restored
-// from a backup. A child that deletionPolicy Orphan has released lacks these labels. Anyone can set labels, so they do
-// not replace consent.
+// from a backup. A child that was orphaned under deletionPolicy Orphan lacks these labels. Anyone can set labels, so
+// they do not replace consent.
 func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	labels := live.GetLabels()
 	// A chart or an adoption may put another tool's name into managed-by. The default selector needs the label owner,

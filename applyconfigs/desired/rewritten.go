@@ -9,7 +9,7 @@ const deploymentController = "the Deployment controller"
 
 // rewritten lists the annotations that another program updates during normal operation. They usually reach a spec with
 // a pasted live object. The operator applies them like its own defaults, which give way to other managers: as ordinary
-// fields they would conflict after the next restart or rollout, and block every release.
+// fields they would conflict after the next restart or rollout, and block every later change of the spec.
 var rewritten = []struct {
 	annotation fieldpath.Path
 	writer     string

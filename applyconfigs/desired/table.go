@@ -48,7 +48,7 @@ type Child struct {
 	// Scaler is set if the object's controller scales the Deployment.
 	Scaler *Scaler
 	// Import, if set, reports whether an existing object belongs to a Deployment. If so, it adds the object to the spec
-	// of app, or returns the obstacle that prevents this.
+	// of app, or returns, as obstacle, the reason why it cannot.
 	Import func(app *v1alpha1.Application, deployment *appsv1.Deployment, live ownership.Object) (belongs bool, obstacle string)
 
 	// build returns the apply configuration without the partial object. It is passed the children of the preceding rows.

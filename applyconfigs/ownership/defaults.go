@@ -14,7 +14,8 @@ func (i *Intent) WithDefaults(fields *fieldpath.Set) *Intent {
 	return &with
 }
 
-// WithoutDefaults returns those of the given fields that are not marked as defaults of the intent.
+// WithoutDefaults returns those of the given fields that were not declared as defaults of the intent by
+// [Intent.WithDefaults].
 func (i *Intent) WithoutDefaults(fields *fieldpath.Set) *fieldpath.Set {
 	if i.defaults == nil {
 		return fields

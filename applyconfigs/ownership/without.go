@@ -63,8 +63,10 @@ func (i *Intent) WithoutFields(fields *fieldpath.Set) (*Intent, error) {
 	return newIntent(i.kind, i.manager, config)
 }
 
-// WithoutOmitted returns the intent without the empty strings that other managers own and that the API server does not
-// store. All managers agree on such a value, but the API server treats applying it as a change, and so as a conflict.
+// WithoutOmitted returns the intent without the fields that it sets to "", that another manager owns, and that the API
+// server omits from the stored object when they are empty, such as the value of an environment variable. Because the
+// live object lacks such a field, the API server treats applying "" as a change, and reports a conflict with the other
+// manager even though both want the same value.
 //
 // It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {

@@ -212,7 +212,7 @@ func TestWithLiveCopiesLiveValuesIntoIntent(t *testing.T) {
 }
 
 // TestEmptyStringOwnedByAnotherManagerIsRemovedFromIntent checks that an empty string that another manager owns is
-// omitted, unless the live field has a value.
+// removed from the intent, unless the live field has a value.
 func TestEmptyStringOwnedByAnotherManagerIsRemovedFromIntent(t *testing.T) {
 	empty, bare := container("image: a, env: [{name: A, value: ''}]"), container("image: a, env: [{name: A}]")
 	for name, tc := range map[string]struct {

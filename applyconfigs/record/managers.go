@@ -13,7 +13,7 @@ import (
 var (
 	// Operator applies the children.
 	Operator = managedfields.Applier(v1alpha1.FieldManager)
-	// Handover temporarily owns a field of a child that the operator has released, until another manager takes it.
+	// Handover temporarily owns a field of a child that the operator no longer applies, until another manager takes it.
 	Handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 	// Finalizer applies the finalizer of an Application.
 	Finalizer = managedfields.Applier(v1alpha1.FieldManagerFinalizer)

@@ -27,8 +27,8 @@ func ClaimedFor(live metav1.Object, app *v1alpha1.Application) bool {
 
 // Release returns the JSON patch that orphans a child without changing its behaviour. The patch removes the owner
 // reference to app, the operator's entries in managedFields, and those of the given labels that only the operator owns.
-// An apply cannot do this, because it would delete the released fields. The patch is valid only for the resourceVersion
-// of live.
+// An apply cannot do this, because it would delete the fields that it no longer sets. The patch is valid only for the
+// resourceVersion of live.
 func Release(live metav1.Object, app *v1alpha1.Application, labels map[string]string) ([]byte, error) {
 	references := []metav1.OwnerReference{}
 	for _, reference := range live.GetOwnerReferences() {

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestOrphanedChildLosesOnlyOwnerReferenceAndOperatorEntries checks that a released child loses its owner reference and
+// TestOrphanedChildLosesOnlyOwnerReferenceAndOperatorEntries checks that an orphaned child loses its owner reference and
 // the operator's entries, and nothing else.
 func TestOrphanedChildLosesOnlyOwnerReferenceAndOperatorEntries(t *testing.T) {
 	const some = `{"f:spec":{"f:replicas":{}}}`

@@ -44,7 +44,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, owner *appsv1.Deployment) (r
 	if err != nil {
 		return reconcile.Result{}, err // includes a stale cache; the work queue retries
 	}
-	for _, conflict := range result.Conflicts { // no requeue: the watch reports the release of the field
+	for _, conflict := range result.Conflicts { // no requeue: the watch reports when the other manager gives up the field
 		logf.FromContext(ctx).Info("Field has another owner", "field", conflict.Field, "manager", conflict.Manager)
 	}
 	return reconcile.Result{}, nil

@@ -31,7 +31,8 @@ type Child struct {
 }
 
 // Check returns the verdict for the pending creation, update or deletion of the child with an ID. Children are in the order of
-// desired.Table, followed by those with a former name, and are not modified. An omitted child holds back only those that need it.
+// desired.Table, followed by those with a former name, and are not modified. A child that is missing from children
+// holds back only those that need it.
 //
 // wait is the reason why the child must not be written. It is a sentence without its subject, the child: "is not updated
 // until ...". It is empty if the write may be sent, or if none is pending.
@@ -90,7 +91,7 @@ func (s set) index(id desired.ID) int {
 	return slices.IndexFunc(s.children, func(c Child) bool { return c.Row.ID == id })
 }
 
-// byID returns nil for an omitted child.
+// byID returns the child with an ID, or nil if the caller of Check did not pass that child.
 func (s set) byID(id desired.ID) *Child {
 	if i := s.index(id); i >= 0 {
 		return &s.children[i]

@@ -58,7 +58,8 @@ func logged(t *testing.T, write func(logr.Logger), args ...string) []string {
 	return strings.SplitAfter(strings.TrimSuffix(output.String(), "\n"), "\n")
 }
 
-// The log is the only history of the fields that the operator released, so a truncated list must not look complete.
+// The log is the only history of the fields that the operator stopped applying, so a truncated list must not look
+// complete.
 func TestLogMarksTruncatedLists(t *testing.T) {
 	path := strings.Repeat("x", 70)
 	lines := logged(t, func(logger logr.Logger) {

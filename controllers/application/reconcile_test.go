@@ -128,8 +128,8 @@ func TestUnrelatedWatchEventDoesNotRetryRejectedWriteEarly(t *testing.T) {
 	}
 }
 
-// A conflict that the cache does not show yet is reported once the cache has caught up, and no longer once the field is
-// released.
+// A conflict that the cache does not show yet is reported once the cache has caught up, and no longer once the other
+// manager gives up the field.
 func TestNewConflictIsReportedOnceCached(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(3))

@@ -20,11 +20,12 @@ const (
 // LeaseName is the name of the leader election Lease. Each installation of the operator has one in its own namespace.
 const LeaseName = "application-operator.application.mycompany.io"
 
-// Finalizer delays the deletion of an Application with deletionPolicy Orphan until the operator has released its children.
+// Finalizer delays the deletion of an Application with deletionPolicy Orphan until the operator has orphaned its
+// children.
 const Finalizer = "application.mycompany.io/orphan"
 
-// AnnotationAdopt, on an existing object, names the Application that may adopt the object as its child. The annotation is
-// on the child and not on the Application, so that giving consent requires write access to the child.
+// AnnotationAdopt is set on an existing object, and names the Application that may adopt the object as its child. The
+// annotation is on the child and not on the Application, so that giving consent requires write access to the child.
 const AnnotationAdopt = "application.mycompany.io/adopt"
 
 // Labels of the children.

@@ -7,8 +7,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// The API server copies serviceAccountName and the deprecated serviceAccount to each other, and the copy has no owner. A
-// released field is therefore restored from its copy. If both are set, serviceAccountName wins.
+// The API server copies serviceAccountName and the deprecated serviceAccount to each other, and the copy has no owner.
+// A field that an apply removes is therefore restored from its copy. If both are set, serviceAccountName wins.
 // See https://github.com/kubernetes/kubernetes/issues/108208.
 var (
 	accountPath    = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName")
@@ -30,7 +30,7 @@ func (s *state) accountExclusions(owners managedfields.Entries, intent *ownershi
 }
 
 // accountFieldsToClaim returns the service account fields to claim, so that the unowned copy cannot undo the apply. It
-// returns both fields if the manager alone owns one of them, and the intent releases that field or changes
+// returns both fields if the manager alone owns one of them, and the intent no longer sets that field or changes
 // serviceAccount.
 func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
 	_, isDesired := intent.Value(accountPath)

@@ -43,8 +43,8 @@ func (s *realServer) expectAccount(want string) {
 	}
 }
 
-// testServiceAccountOnServer checks that the service account is removed when the intent releases it, whether it was set as
-// serviceAccount or as serviceAccountName.
+// testServiceAccountOnServer checks that the service account is removed when the intent no longer sets it, whether it
+// was set as serviceAccount or as serviceAccountName.
 func testServiceAccountOnServer(t *testing.T, fresh freshServer) {
 	for name, crashing := range map[string]bool{"without a crash": false, "with a crash after each step": true} {
 		t.Run(name, func(t *testing.T) {

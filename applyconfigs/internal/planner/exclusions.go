@@ -12,16 +12,16 @@ import (
 // Exclusion is a part of the live object that is incompatible with the intent, and that an apply would not remove because the manager is
 // not its sole owner. An example is rollingUpdate in a Deployment whose strategy becomes Recreate.
 type Exclusion struct {
-	// desired are the fields or items of the intent that the obstacle excludes, if any. Exclusions may share this slice,
-	// which keeps memory linear.
+	// desired are the fields or items of the intent that cannot coexist with the live field, if any. Exclusions may share
+	// this slice, which keeps memory linear.
 	desired []fieldpath.Path
-	// obstacle is the field or item that has to be removed first.
+	// obstacle is the live field or item that is incompatible with the intent, and has to be removed first.
 	obstacle fieldpath.Path
-	// conflictPath is the path to report if another manager owns that path. Otherwise all owned fields of the obstacle are
-	// reported.
+	// conflictPath is the path to report if another manager owns that path. Otherwise all owned fields of the incompatible
+	// live part are reported.
 	conflictPath fieldpath.Path
 
-	// conflicts are the fields of the obstacle that other managers own.
+	// conflicts are the fields of the incompatible live part that other managers own.
 	conflicts []ownership.Conflict
 }
 
@@ -33,7 +33,7 @@ func Conflicts(exclusions []Exclusion) (conflicts []ownership.Conflict) {
 	return conflicts
 }
 
-// primaryPath returns the desired field that is excluded, or else the obstacle.
+// primaryPath returns the desired field that is excluded, or else the incompatible live field.
 func (e *Exclusion) primaryPath() fieldpath.Path {
 	if len(e.desired) > 0 {
 		return e.desired[0]
@@ -89,8 +89,8 @@ func (s *state) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []
 	return within
 }
 
-// withoutExcluded returns the intent without the fields that other managers' obstacles exclude. The fields of an obstacle
-// that this manager owns keep their live values, so that the obstacle stays valid.
+// withoutExcluded returns the intent without the fields that are incompatible with live fields of other managers. If
+// this manager owns a part of such a live field, that part keeps its live value, so that the whole stays valid.
 func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
 	exclusions = slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool { return len(e.conflicts) == 0 })
 	obstacle, drop := pathsOf(exclusions)
@@ -107,7 +107,7 @@ func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion
 	return rest.WithLive(s.live, kept)
 }
 
-// unownedExclusions returns the obstacles without an owner, and the fields that they exclude.
+// unownedExclusions returns the incompatible live fields that have no owner, and the desired fields that they exclude.
 func unownedExclusions(intent *ownership.Intent, exclusions []Exclusion) *fieldpath.Set {
 	obstacle, desired := pathsOf(slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
 		isDesired := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
@@ -116,7 +116,7 @@ func unownedExclusions(intent *ownership.Intent, exclusions []Exclusion) *fieldp
 	return obstacle.Union(desired)
 }
 
-// pathsOf returns the obstacles and the desired fields that they exclude.
+// pathsOf returns the incompatible live fields, and the desired fields that they exclude.
 func pathsOf(exclusions []Exclusion) (obstacle, desired *fieldpath.Set) {
 	obstacle, desired = fieldpath.NewSet(), fieldpath.NewSet()
 	known := map[*fieldpath.Path]bool{} // slices that exclusions share

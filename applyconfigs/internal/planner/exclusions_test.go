@@ -196,7 +196,7 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 	}
 }
 
-// An obstacle without an owner is claimed first, so that the next apply removes it.
+// An unowned live field that is incompatible with the intent is claimed first, so that the next apply removes it.
 func TestUnownedIncompatibleFieldsAreClaimedForRemoval(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {

@@ -124,8 +124,8 @@ type rejection struct {
 	values map[string]map[any][]fieldpath.Path
 }
 
-// defaults returns the fields that have their server default, unless a different desired value was yielded. They are not
-// obstacles: the creator of the object owns them without having set them.
+// defaults returns the fields that have their server default, unless a different desired value was yielded. They are
+// not blamed for a rejection: the creator of the object owns them without having set them.
 func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for _, d := range alwaysDefaulted {
@@ -174,7 +174,8 @@ func (r *rejection) findOthers(defaults *fieldpath.Set) {
 	r.unowned = r.merged.Fields().Difference(owned)
 }
 
-// exclusion returns the obstacle behind one cause, and the desired fields that it excludes. Either may be missing.
+// exclusion returns the live field behind one cause of the rejection, and the desired fields that it excludes. Either
+// may be missing.
 func (r *rejection) exclusion(at fieldpath.Path, cause metav1.StatusCause) Exclusion {
 	words, near := candidateFieldNames(cause.Message), at
 	if cause.Type == metav1.CauseTypeFieldValueNotFound {
@@ -283,8 +284,8 @@ func shapeOf(path fieldpath.Path) string {
 	return strings.Join(names, "/")
 }
 
-// relatedChanges returns the changed or released fields that the words of a message mention. If there are none, it
-// returns the released fields nearest to the rejected field, or else the nearest changed fields.
+// relatedChanges returns the fields that the apply changes or removes and that the words of a message mention. If there
+// are none, it returns the removed fields nearest to the rejected field, or else the nearest changed fields.
 func (r *rejection) relatedChanges(at fieldpath.Path, words []string) []fieldpath.Path {
 	if named := r.mentionedChanges(at, words); len(named) > 0 {
 		return named

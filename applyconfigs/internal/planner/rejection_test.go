@@ -19,7 +19,7 @@ import (
 )
 
 // The intent moves a container that another manager also owns to the init containers. Container names must be unique
-// across both lists, so the remaining container is an obstacle.
+// across both lists, so the container that the other manager keeps in the old list makes the apply invalid.
 func TestSharedContainerBlocksItsMoveToInitContainers(t *testing.T) {
 	const app, proxy = `{name: server, image: "web:1"}`, `{name: proxy, image: "proxy:1"`
 	pod := func(containers string) string {
@@ -274,8 +274,10 @@ func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 	}
 }
 
-// Another manager shares one field of a struct that the intent changes. Under Yield, the operator keeps the whole struct:
-// if it kept only a part, the API server would reject the other manager's release of the shared field as invalid.
+// The intent changes the type of a seccompProfile, but another manager shares its localhostProfile, which only the old
+// type allows. Under Yield, the operator keeps applying both old fields. If it applied only the type, localhostProfile
+// would be removed once the other manager stops applying it, and the API server would reject that manager's apply as
+// invalid.
 func TestYieldLeavesPartlySharedIncompatibleStructUnchanged(t *testing.T) {
 	const localhost, profile = "securityContext: {seccompProfile: {type: Localhost, ", "localhostProfile: a.json}}"
 	s := newServer(t)

@@ -196,7 +196,8 @@ func TestDriftSeriesStartAtZero(t *testing.T) {
 	}
 }
 
-// Users' queries select series by label values, so each released value must exist, and start at zero.
+// Users' queries select series by label values, so each value that an earlier release exported must exist, and start at
+// zero.
 func TestSeriesOfEarlierReleasesExistAndStartAtZero(t *testing.T) {
 	got, _ := fixture.Gather(t, New().Collectors()...)
 	children, all := []string{"Deployment", "Service"}, []string{"Application", "Deployment", "Service"}

@@ -109,7 +109,7 @@ const (
 	KeyManagers  = "managers"
 	KeyChanged   = "changed"  // fields that had another value
 	KeyClaimed   = "claimed"  // fields that the operator did not own yet
-	KeyReleased  = "released" // fields that the operator released
+	KeyReleased  = "released" // fields that the operator stopped applying
 	KeyRetry     = "retryIn"  // the time until the retry
 )
 

@@ -166,7 +166,7 @@ func unversioned(object client.Object) client.Object {
 	return object
 }
 
-// announceRetained reports the fields that an apply has released and that other managers keep.
+// announceRetained reports the fields that the operator has stopped applying and that other managers keep.
 func (r *Reporter) announceRetained(app *v1alpha1.Application, child *outcome.Result) {
 	if fields, note := status.Retained(child); len(fields) > 0 {
 		r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning,

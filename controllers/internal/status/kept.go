@@ -63,8 +63,8 @@ func inSpec(parts ...any) fieldpath.Path {
 	return fieldpath.MakePathOrDie(append([]any{"spec"}, parts...)...)
 }
 
-// unownedIn returns a function that reports whether some fields have no owner, or are being released by the operator. It decodes
-// managedFields at most once.
+// unownedIn returns a function that reports whether some fields have no owner, or are about to lose the operator's
+// claim. It decodes managedFields at most once.
 func unownedIn(result *outcome.Result) func(...fieldpath.Path) bool {
 	owners := sync.OnceValues(func() (managedfields.Entries, error) { return managedfields.Parse(result.Live.GetManagedFields()) })
 	return func(fields ...fieldpath.Path) bool {

@@ -62,8 +62,8 @@ func unmanagedMessage(result *outcome.Result) string {
 	return sentences(parts...)
 }
 
-// Retained returns the leftovers of an apply, and a message that names them: the fields that the operator has released
-// and that other managers keep in the child. It omits the replica count, whose hand-over is intended.
+// Retained returns the leftovers of an apply, and a message that names them: the fields that the operator has stopped
+// applying and that other managers keep in the child. It omits the replica count, whose hand-over is intended.
 func Retained(result *outcome.Result) (fields []string, message string) {
 	if result.Outcome != outcome.Configured || result.Difference.Extra.Empty() {
 		return nil, ""

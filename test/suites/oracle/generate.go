@@ -131,8 +131,9 @@ func (g *generator) ensurePort() {
 	}
 }
 
-// contradictions returns removals for most of the settings that make the spec contradict itself. The operator applies
-// nothing for such a spec, so it would test little.
+// contradictions finds the settings of the generated spec that make it invalid, such as a field that both a short field
+// and a partial object set, and returns settings that remove them. The operator applies nothing for an invalid spec,
+// which would test little, so each one is left in the spec only with a probability of 1 in 8.
 func (g *generator) contradictions() settings {
 	var out settings
 	_, exposed := g.spec.get("expose")

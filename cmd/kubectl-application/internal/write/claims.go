@@ -22,7 +22,7 @@ type ClaimsView interface {
 	Summary(*claims.Plan) string
 }
 
-// Claims carries out the commands take, keep, resolve and give.
+// Claims carries out the take, keep, resolve and give commands.
 type Claims struct {
 	// IsInteractive is set if the request prompts for each field. These prompts replace the confirmation, unless the
 	// plan also unblocks spec edits that a conflict has held back.
@@ -52,10 +52,10 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 	}
 	err = w.Run(ctx, Flow{Jobs: []*Job{c.job(name, plan)}, IsConfirmed: c.IsInteractive && len(plan.Unblocked()) == 0})
 	switch isCancelled := errors.Is(err, ErrCancelled); {
-	case isCancelled && plan.OnlyFollowsKeep(): // the spec already has the live values, so keep succeeds without moving claims
+	case isCancelled && plan.OnlyFollowsKeep(): // the spec already has the live values, so the keep command succeeds without moving claims
 		fmt.Fprintln(w.factory.Out, "\nNothing was changed; --yes skips the question.")
 		return result
-	case isCancelled && c.IsInteractive: // resolve has no --yes to suggest
+	case isCancelled && c.IsInteractive: // the resolve command has no --yes to suggest
 		return ErrCancelled
 	case err != nil:
 		return err

@@ -27,7 +27,7 @@ const maxNote = 1024
 
 // event describes the Event that records which user has made a change.
 type event struct {
-	// regarding is the Application or, for a transfer, the object itself.
+	// regarding is the Application or, for the transfer command, the object itself.
 	regarding      client.Object
 	action, reason string
 	// note is the Event's message without its subject, the user's name. It must not contain field values.

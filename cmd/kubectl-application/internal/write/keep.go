@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 )
 
-// finishKeep moves the claims on kept fields. The command keep succeeds without that, so a failure is only a warning,
+// finishKeep moves the claims on kept fields. The keep command succeeds without that, so a failure is only a warning,
 // and the view prints the remaining step.
 func (c *Claims) finishKeep(ctx context.Context, plan *claims.Plan, change *claims.Change) error {
 	err := c.moveKeptClaims(ctx, plan, change)

@@ -56,7 +56,8 @@ type Job struct {
 // Flow is the work of a command whose preview has been printed.
 type Flow struct {
 	Jobs []*Job
-	// IsConfirmed skips the confirmation, because the user has already agreed, for example in the prompts of resolve.
+	// IsConfirmed skips the confirmation, because the user has already agreed, for example in the prompts of the resolve
+	// command.
 	IsConfirmed bool
 	// Begin, if set, runs between the confirmation and the first job.
 	Begin func(context.Context)

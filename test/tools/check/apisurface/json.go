@@ -28,7 +28,7 @@ type goPackage struct {
 	DepOnly                 bool
 }
 
-// pluginJSON adds the JSON keys of every type in the plugin that is marked with jsonDirective.
+// pluginJSON adds the JSON keys of every type in the plugin whose doc comment has the //apisurface:json directive.
 func (t tree) pluginJSON(s surface) error {
 	listed, err := t.goCommand("list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles,DepOnly", "./cmd/kubectl-application/...")
 	if err != nil {
@@ -61,7 +61,8 @@ func (t tree) pluginJSON(s surface) error {
 	return nil
 }
 
-// addMarkedTypes adds the keys of the marked types of one package.
+// addMarkedTypes adds to s the JSON keys of each type in one package whose doc comment has the //apisurface:json
+// directive, which names the plugin command that prints the type.
 func (s surface) addMarkedTypes(fset *token.FileSet, files []*ast.File, imports types.Importer) error {
 	typeOfCommand := map[string]string{}
 	for _, file := range files {

@@ -1,4 +1,4 @@
-// Package fieldflags holds the flags by which take, keep and give select fields of an Application's objects.
+// Package fieldflags holds the flags by which the take, keep and give commands select fields of an Application's objects.
 package fieldflags
 
 import (

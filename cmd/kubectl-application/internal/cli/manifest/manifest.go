@@ -230,7 +230,8 @@ func (r *Result) add(object Object, chosen string) error {
 	if err := object.EnforceNamespace(chosen); err != nil {
 		return err
 	}
-	// Neither render nor diff uses the status, and a newer operator may report fields that are unknown here.
+	// Neither the render command nor the diff command uses the status, and a newer operator may report fields that are
+	// unknown here.
 	unstructured.RemoveNestedField(object.Object, "status")
 	encoded, err := object.MarshalJSON()
 	if err != nil {

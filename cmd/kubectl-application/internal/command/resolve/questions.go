@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-// decisions holds the user's choice, keep or take, for each conflicting field.
+// decisions holds the user's choice for each conflicting field: "keep" (the live value) or "take" (the field).
 type decisions struct {
 	*options
 	// keep and take are nil until the user has been asked.
@@ -37,7 +37,7 @@ func (d *decisions) plan(ctx context.Context, c *kube.Client, s *state.State) ([
 			return nil, err
 		}
 	}
-	// The takes come first: while the other fields conflict, the operator applies nothing in between.
+	// The fields to take come first: while the other fields conflict, the operator applies nothing in between.
 	changes, err := claims.TakeAll(s, d.take)
 	if err != nil || len(d.keep.Fields) == 0 {
 		return changes, err

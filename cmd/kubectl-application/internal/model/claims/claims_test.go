@@ -177,7 +177,7 @@ func TestFieldThatExcludesDesiredFieldCanBeTaken(t *testing.T) {
 	}
 }
 
-// Another manager's claims keep the container with the old name alive, so the take must include all of them.
+// Another manager's claims keep the container with the old name alive, so the take command must remove all of them.
 func TestTakeCommandRemovesRenamedContainer(t *testing.T) {
 	const renamed = "{image: ours, containerName: web, conflictPolicy: Yield}"
 	w := childtest.New(t)
@@ -335,8 +335,8 @@ func TestTakeAndGiveCommandsRejectInvalidRequests(t *testing.T) {
 	}
 }
 
-// FuzzTransfer checks that, for any managedFields, take and give return either an error or entries that can be encoded,
-// and that take removes no claim on another field.
+// FuzzTransfer checks that, for any managedFields, planning the take and give commands returns either an error or
+// entries that can be encoded, and that the take command removes no claim on another field.
 func FuzzTransfer(f *testing.F) {
 	for _, fields := range []string{
 		`{"f:spec":{"f:replicas":{}}}`, `{"f:spec":{".":{},"f:replicas":{".":{},"f:x":{}}}}`, `{}`, `null`, `{"f:spec":3}`,

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// StillSharing returns the managers that own a field which the keep copies into the spec, and that may write the field
-// again.
+// StillSharing returns the managers that own a field which the keep command copies into the spec, and that may write
+// the field again.
 func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 	at := slices.IndexFunc(p.Changes, func(c *Change) bool { return c.Kept != nil && !c.IsEmpty() })
 	if at < 0 {
@@ -73,7 +73,7 @@ func (p *Plan) Remaining(change *Change) (conflicting []ownership.FieldConflict,
 	return ownership.GroupByField(plan.Conflicts), plan.Blocked
 }
 
-// Leftovers returns the parts that a kubectl command had added, and that a take leaves without an owner.
+// Leftovers returns the parts that a kubectl command had added, and that the take command leaves without an owner.
 func (c *Change) Leftovers() []fieldpath.Path {
 	if c.Verb != VerbTake || c.move != nil || !c.Child.IsManaged() {
 		return nil

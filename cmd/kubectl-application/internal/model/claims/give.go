@@ -18,7 +18,7 @@ import (
 // maxManagerLength is the API server's limit on the name of a field manager, in bytes.
 const maxManagerLength = 128
 
-// Recipient is the manager that receives fields from the command give.
+// Recipient is the manager that receives fields from the give command.
 type Recipient struct {
 	Name string
 	// Operation selects among the managedFields entries with that name, or sets the operation of a new entry. It
@@ -42,7 +42,7 @@ func GiveAll(s *state.State, selection *children.Selection, to *Recipient) (chan
 	return changes, nil
 }
 
-// Give plans the command give, which passes fields of the operator to another manager without changing their values.
+// Give plans the give command, which passes fields of the operator to another manager without changing their values.
 //
 // A field that is still in the spec needs a recipient, because the operator would claim it again at once. The two
 // managers then share the field until it leaves the spec, and the operator's next apply releases it.

@@ -34,8 +34,8 @@ func Keep(s *state.State, selection *children.Selection, options spec.KeepOption
 	return &Change{Verb: VerbKeep, Child: application, After: application, Kept: kept}, nil
 }
 
-// KeepAll plans a keep together with the changes that move the claims on the kept fields. The result starts with the
-// earlier changes, which are sent first.
+// KeepAll plans the keep command's edit of the spec, together with the changes that move the claims on the kept fields.
+// The result starts with the earlier changes, which are sent first.
 func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
 	kept, err := Keep(s, selection, spec.KeepOptions{
 		Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c),

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Request describes one run of take, keep, resolve or give.
+// Request describes one run of the take, keep, resolve or give command.
 type Request struct {
 	// Selection limits the fields. Only the objects that it includes must be readable.
 	Selection *children.Selection

@@ -122,7 +122,7 @@ func TakeShared(s *state.State, selection *children.Selection) ([]*Change, error
 
 // afterKeep plans to move the claims of one-time managers on the kept fields, because they would block the next change
 // of those fields. It also covers selected fields that were in the spec already, so that repeating an interrupted
-// command finishes it. Earlier holds the changes that precede the keep.
+// command finishes it. Earlier holds the changes that precede the edit of the spec.
 func afterKeep(s *state.State, selection *children.Selection, kept *Change, earlier []*Change) ([]*Change, error) {
 	to := operator
 	if tools.GitOps(s.Application) != nil {

@@ -234,7 +234,7 @@ func adviceForUnsetField(child *children.Child, path fieldpath.Path) string {
 	return fmt.Sprintf("set %s of the Application first, or remove the field with --remove", words.Path(source.Path))
 }
 
-// TakeAll plans a Take for each object with selected fields.
+// TakeAll calls Take for each object with selected fields.
 func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 	var changes []*Change
 	for _, object := range children.Objects {

@@ -37,7 +37,7 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 		return Unblocked{}
 	}
 	child, settled := before, fieldpath.NewSet()
-	for _, change := range p.Changes { // takes precede the keep
+	for _, change := range p.Changes { // changes that take fields precede the edit of the spec
 		var err error
 		switch {
 		case change.Kept != nil:

@@ -14,7 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// Keep sends one dry run for any number of conflicting fields, and only a few more if the API server rejects one field.
+// Planning the keep command sends one dry run for any number of conflicting fields, and only a few more if the API
+// server rejects one field.
 func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
 	const n = 32
 	variables := func(value string) string {

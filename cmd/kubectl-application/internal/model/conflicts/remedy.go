@@ -121,8 +121,8 @@ func (o Owner) Identity() managedfields.Manager {
 	return managedfields.Manager{Name: o.Manager, Operation: o.Operation, Subresource: o.Subresource}
 }
 
-// Advice explains that the owner may write the field again after a take, and how to handle that. It is empty for a
-// manager that does not write again.
+// Advice explains that the owner may write the field again after the take command, and how to handle that. It is empty
+// for a manager that does not write again.
 func (o Owner) Advice() string {
 	switch manager := o.Identity(); {
 	case manager == managedfields.Autoscaler:

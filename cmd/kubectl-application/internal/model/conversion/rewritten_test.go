@@ -18,8 +18,8 @@ import (
 // write is one manager's patch of an object.
 type write struct{ manager, patch string }
 
-// Fields that controllers keep writing stay out of the Application, so that their next write blocks no release. Fields
-// that users have set become part of the Application, regardless of the tool that they used.
+// Fields that controllers keep writing stay out of the Application, so that their next write blocks no change of the
+// spec. Fields that users have set become part of the Application, regardless of the tool that they used.
 func TestFieldsOfControllersAreOmitted(t *testing.T) {
 	const reloaded = `{spec: {template: {metadata: {annotations: {reloader.stakater.com/last-reloaded-from: %s}},
 		spec: {containers: [{name: server, image: 'shop:1', env: [{name: STAKATER_DB_SECRET, value: %s}, {name: MODE, value: live}, {name: LEVEL, value: debug}, {name: DEBUG, value: '1'}]}]}}}}`

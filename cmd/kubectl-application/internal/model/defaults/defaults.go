@@ -53,8 +53,8 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 	if err := s.findDefaults(ctx, all); err != nil {
 		return nil, err
 	}
-	// Some defaults depend on fields that were omitted too. Now that those are restored, retry the candidates, grouped
-	// by field name.
+	// Some defaults depend on fields that were also left out of the dry run. Now that those are restored, retry the
+	// candidates, grouped by field name.
 	byName := map[string][]fieldpath.Path{}
 	for _, f := range s.conditional {
 		byName[nameOf(f)] = append(byName[nameOf(f)], f)
@@ -150,8 +150,8 @@ func filter(fields []fieldpath.Path, keep func(fieldpath.Path) bool) []fieldpath
 	return slices.DeleteFunc(slices.Clone(fields), func(f fieldpath.Path) bool { return !keep(f) })
 }
 
-// rejectedFields returns the omitted fields that caused a rejection: those inside the fields that the error names, or
-// else inside their nearest parents.
+// rejectedFields returns the fields whose absence from a dry run caused its rejection: those inside the fields that the
+// error names, or else inside their nearest parents.
 func rejectedFields(omitted []fieldpath.Path, err error) []fieldpath.Path {
 	status := apierrors.APIStatus(nil)
 	if !errors.As(err, &status) || status.Status().Details == nil {

@@ -48,14 +48,14 @@ type Outcome struct {
 	Before, After *unstructured.Unstructured
 	// Conflicts lists the desired fields that other managers own with different values.
 	Conflicts []ownership.Conflict
-	// Released lists the fields that the operator would release.
+	// Released lists the fields that the operator would stop applying.
 	Released []ReleasedField
 
 	// plan is nil unless the operator may apply to the child.
 	plan *plan.Plan
 }
 
-// ReleasedField is a field that the operator owns and would release, because it has left the spec.
+// ReleasedField is a field that the operator owns and would stop applying, because it has left the spec.
 type ReleasedField struct {
 	Field string
 	// Path is the parsed form of Field.
@@ -250,7 +250,7 @@ func explainRejection(err error) error {
 	return err
 }
 
-// releasedFields returns the fields that the operator would release, each with the effect on its value.
+// releasedFields returns the fields that the operator would stop applying, each with the effect on its value.
 func releasedFields(outcome *Outcome, plan *plan.Plan, handedOver *fieldpath.Set) ([]ReleasedField, error) {
 	var all []ReleasedField
 	var failure error

@@ -109,7 +109,7 @@ func (p *Plan) restore(field fieldpath.Path) {
 	isUnmanaged := desired == nil && !managedfields.Holds(p.owned, path)
 	switch owners := p.foreignOwners(path); {
 	case same(field, desired, old) && same(field, live, old):
-	case len(owners) > 0 && desired != nil && same(field, live, old): // a hotfix that has blocked the release
+	case len(owners) > 0 && desired != nil && same(field, live, old): // a hotfix that has blocked the rollout of the spec
 		p.KeepsHotfix = true
 		p.set(field, desired, withoutDefaults(lastName(field), runtime.DeepCopyJSONValue(old)))
 	case len(owners) > 0:

@@ -43,8 +43,8 @@ type observation struct {
 	deployment *appsv1.Deployment
 	// imageOwners names the managers that own the Deployment's image with another value than the spec's.
 	imageOwners string
-	// statusOutdated is set if the status reports an obstacle that is gone. Taking a field, for instance, creates no
-	// new generation.
+	// statusOutdated is set if the status reports a problem, such as a conflict, that is gone. Taking a field, for
+	// instance, creates no new generation.
 	statusOutdated bool
 }
 

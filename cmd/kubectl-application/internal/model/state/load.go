@@ -130,7 +130,7 @@ func List(ctx context.Context, c *kube.Client, scope kube.Scope) ([]*State, erro
 	return all, nil
 }
 
-// listObjects returns the objects of a kind that keep selects.
+// listObjects returns the objects of a kind for which the function keep returns true.
 func listObjects(
 	ctx context.Context, c *kube.Client, object appobject.ID, keep func(client.ObjectKey) bool, options ...client.ListOption,
 ) (map[client.ObjectKey]*unstructured.Unstructured, error) {

@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Warning is a reason why the next release of an Application that is in sync would not take effect as written.
+// Warning is a reason why the next spec change of an Application that is in sync would not take effect as written.
 type Warning struct {
 	Message string `json:"message"`
 	Remedy  Next   `json:"remedy"`

@@ -71,7 +71,7 @@ func (p Printer) warnOfControllers(plan *claims.Plan) {
 // maxNamedValues is the number of changed fields that a summary lists by path.
 const maxNamedValues = 3
 
-// Summary describes the plan of the command take in one line.
+// Summary describes the plan of the take command in one line.
 func (Printer) Summary(plan *claims.Plan) string {
 	if plan.IsEmpty() {
 		return "nothing to take"

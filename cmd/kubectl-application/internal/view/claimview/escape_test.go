@@ -70,7 +70,7 @@ func expectEscapedOutput(t *testing.T, text string) {
 	if lines := strings.Count(out.String(), "\n"); lines != 4 {
 		t.Errorf("%q: %d lines:\n%s", text, lines, out.String())
 	}
-	// Make the operator share the field, and keep it in the spec, so that give prints a follow-up command.
+	// Make the operator share the field, and keep it in the spec, so that the give command prints a follow-up command.
 	w.Reconcile(strings.Replace(spec, "ours", "theirs", 2))
 	give, err := claims.Give(w.Child(spec), []string{".spec.template.spec.containers[name=\"app\"].image"}, &claims.Recipient{Name: "new"})
 	if err != nil {

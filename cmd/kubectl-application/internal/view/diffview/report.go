@@ -73,8 +73,8 @@ func (o *report) values(path fieldpath.Path, hide bool) string {
 		redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.DesiredAt(path), "absent"))
 }
 
-// value describes the value that a field will have after the operator releases it. It returns "" if the field will be
-// absent or is redacted.
+// value describes the value that a field will have after the operator stops applying it. It returns "" if the field
+// will be absent or is redacted.
 func (o *report) value(path fieldpath.Path, hide bool) string {
 	value, exists, err := o.Child.Intent.LiveValue(o.After, path)
 	if err != nil || !exists || hide && redact.Hides(path) {

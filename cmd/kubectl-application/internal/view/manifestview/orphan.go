@@ -8,8 +8,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// OrphanSteps prints the commands that delete an Application and keep its children. The policy keeps them and releases the operator's
-// claims; --cascade=orphan keeps them if the Application is deleted before the operator has read the policy.
+// OrphanSteps prints the commands that delete an Application and keep its children. deletionPolicy Orphan keeps them
+// and removes the operator's claims; --cascade=orphan keeps them if the Application is deleted before the operator has
+// read the policy.
 func OrphanSteps(out io.Writer, target shell.Target, name string) {
 	policy := target.Kubectl("patch", spec.Reference(name), "--type=merge", `--patch={"spec":{"deletionPolicy":"Orphan"}}`)
 	remove := target.Kubectl("delete", spec.Reference(name), "--cascade=orphan")

@@ -1,4 +1,4 @@
-// Package manifestview prints the children of Applications as manifests, for the commands render and export.
+// Package manifestview prints the children of Applications as manifests, for the render and export commands.
 package manifestview
 
 import (

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Application holds the data of the commands status, conflicts and tree for one Application.
+// Application holds the data of the status, conflicts and tree commands for one Application.
 type Application struct {
 	*status.Report
 
