@@ -16,7 +16,7 @@ import (
 // restartedAt is the pod template annotation that kubectl rollout restart sets.
 const restartedAt = "kubectl.kubernetes.io/restartedAt"
 
-var _ = Describe("Running kubectl rollout on the Deployment", func() {
+var _ = Describe("After kubectl rollout is run on the Deployment, the operator", func() {
 	var (
 		s *testNamespace
 		w *recorder
@@ -26,7 +26,7 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 		w = s.watch()
 	})
 
-	It("keeps the annotation of a restart, and reports an undo as a conflict", func(ctx context.Context) {
+	It("keeps the annotation of rollout restart, and reports rollout undo as a conflict", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4")
 		s.expectReady(ctx, "web")
 		before, err := s.pods(ctx, "web")
@@ -63,7 +63,7 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 		w.expectStableTransitionTimes(ctx, s, "web")
 	})
 
-	It("causes no conflict in the next release when the rollback follows the manual", func(ctx context.Context) {
+	It("reports no conflict for the next image if the rollback followed the manual", func(ctx context.Context) {
 		for _, image := range []string{"web:1", "web:2"} {
 			s.apply(ctx, "web", "image: 'registry.example/"+image+"'")
 			s.expectReady(ctx, "web")

@@ -16,13 +16,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("An operator crash", func() {
+var _ = Describe("An operator crash during a reconcile", func() {
 	const (
 		applications = 8
 		crashes      = 5
 	)
 
-	It("during a reconcile loses, duplicates and replaces no child", func(ctx context.Context) {
+	It("does not lose, duplicate or replace any child", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
 		w := s.watch()
 		random := rand.New(rand.NewPCG(uint64(GinkgoRandomSeed()), 0))

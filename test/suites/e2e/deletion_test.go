@@ -89,7 +89,7 @@ var _ = Describe("Deleting a child", func() {
 		Expect(w.services.uidsOf("web")).To(HaveLen(2))
 	})
 
-	It("with --cascade=orphan keeps all pods of a scaled Deployment running", func(ctx context.Context) {
+	It("keeps all pods of a scaled Deployment running if --cascade=orphan is used", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
 		s.apply(ctx, "web", "image: '"+goodImage+"'")
 		s.expectReady(ctx, "web")

@@ -62,7 +62,7 @@ func (w *recorder) replicaHistory(ctx context.Context, s *testNamespace, name st
 	return slices.Compact(counts)
 }
 
-var _ = Describe("The replica hand-over", func() {
+var _ = Describe("Handing the replica count over when spec.replicas is removed", func() {
 	const (
 		scaled        = "image: '" + goodImage + "', replicas: 3"
 		unscaled      = "image: '" + goodImage + "'"

@@ -11,7 +11,7 @@ import (
 )
 
 var _ = Describe("Labels of an Application", func() {
-	It("never reach a selector, and neither changing them nor restarting the operator restarts a pod", func(ctx context.Context) {
+	It("never become part of a selector, so changing them restarts no pod", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")

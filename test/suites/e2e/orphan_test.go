@@ -66,7 +66,7 @@ func (s *testNamespace) consent(ctx context.Context, name string) {
 	s.kubectl(ctx, "annotate", "deployment/"+name, "service/"+name, v1alpha1.AnnotationAdopt+"="+name)
 }
 
-var _ = Describe("Orphaning", func() {
+var _ = Describe("Orphaning the children of a deleted Application", func() {
 	var (
 		s *testNamespace
 		w *recorder

@@ -52,7 +52,7 @@ var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Contex
 	Entry("during the generated sequence of port edits with seed 3", portedits.History(3, 3, 2)),
 )
 
-var _ = It("A Service whose apply is rejected after a successful dry run still targets the new pods", func(ctx context.Context) {
+var _ = It("The Service still targets the new pods if its apply is rejected after a successful dry run", func(ctx context.Context) {
 	s := newTestNamespace(ctx)
 	s.apply(ctx, "web", "image: registry.example/web:1, replicas: 3, port: 8080, expose: NodePort")
 	s.expectReady(ctx, "web")

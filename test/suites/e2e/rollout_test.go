@@ -70,7 +70,7 @@ var _ = Describe("A rollout", func() {
 		w.expectAccurateStatus(ctx, s, "web")
 	})
 
-	It("of a new image creates one ReplicaSet, and the Application is Ready only when the rollout is complete", func(ctx context.Context) {
+	It("creates one ReplicaSet for a new image, and makes the Application Ready only when it is complete", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4, port: 8080, expose: ClusterIP")
 		before := s.expectReady(ctx, "web")
 		Expect(s.replicaSets(ctx, "web")).To(HaveLen(1))
@@ -94,7 +94,7 @@ var _ = Describe("A rollout", func() {
 		w.expectAccurateStatus(ctx, s, "web")
 	})
 
-	It("of a new port number keeps the cluster IP and moves the endpoints to the new port", func(ctx context.Context) {
+	It("keeps the cluster IP and moves the endpoints when the port number changes", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 3, port: 8080, expose: ClusterIP")
 		s.expectReady(ctx, "web")
 		clusterIP := s.service(ctx, "web").Spec.ClusterIP
@@ -114,7 +114,7 @@ var _ = Describe("A rollout", func() {
 		w.expectAccurateStatus(ctx, s, "web")
 	})
 
-	It("of a renamed port with a broken image keeps the endpoints when the Service targets the port by number", func(ctx context.Context) {
+	It("keeps the endpoints of a numeric target port when the port is renamed and the new image is broken", func(ctx context.Context) {
 		const byNumber = ", service: {spec: {ports: [{port: 8080, targetPort: 8080}]}}"
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP")
 		s.expectReady(ctx, "web")

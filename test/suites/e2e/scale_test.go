@@ -13,7 +13,7 @@ import (
 const autoscaler = "kube-controller-manager"
 
 var _ = Describe("An Application with replicas: 0", func() {
-	It("owns the count, runs no pods and is Ready", func(ctx context.Context) {
+	It("makes the operator own the replica count, runs no pods and is Ready", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
 		w := s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")

@@ -17,7 +17,7 @@ import (
 
 // These tests check the guarantees in deploy/docs/security.md about a user whose only permission is to create
 // Applications.
-var _ = Describe("An author of Applications", func() {
+var _ = Describe("A user who can create Applications", func() {
 	var s *testNamespace
 
 	// create creates an Application as a user who has no other permission.
