@@ -23,7 +23,7 @@ const maxRestarts = 12
 // then starts in a fifth of the time.
 const crashes = "crashes"
 
-var _ = Describe("An operator that is killed after each write produces the same children as an uninterrupted one,", Label(crashes), func() {
+var _ = Describe("A restarted operator produces the same children, whichever write it was killed after,", Label(crashes), func() {
 	for _, k := range requestKinds {
 		if k.optional || k.repeats {
 			continue // this kind has no edit of its own

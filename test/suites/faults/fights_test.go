@@ -26,8 +26,8 @@ const (
 	pause = 300 * time.Millisecond
 )
 
-var _ = Describe("Endless fights with other controllers", func() {
-	It("stay within each Application's write budget, are reported, and do not delay other Applications", func(ctx SpecContext) {
+var _ = Describe("Other controllers that endlessly revert the operator's writes", func() {
+	It("are reported, and neither exceed an Application's write rate limit nor delay other Applications", func(ctx SpecContext) {
 		each, duration := 1, 5*time.Second
 		if long() {
 			each, duration = 4, 2*time.Minute

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-var _ = Describe("The operator applies all edits after a period", func() {
+var _ = Describe("The operator applies all edits after an outage", func() {
 	DescribeTable("in which requests get",
 		func(ctx SpecContext, match faultproxy.Match, fault faultproxy.Fault) {
 			names := numbered(20)

@@ -15,7 +15,7 @@ import (
 )
 
 var _ = Describe("An Application that is edited continuously", func() {
-	It("does not starve other Applications, even with a single worker", func(ctx SpecContext) {
+	It("does not delay other Applications indefinitely, even if the operator has a single worker", func(ctx SpecContext) {
 		runWith(ctx, slices.Concat(operatorFlags, []string{"--max-concurrent-reconciles=1"})...)
 		givenSynced(ctx, []string{"hot", "bystander"}, exposed)
 		version := editContinuously(ctx)

@@ -16,7 +16,7 @@ import (
 )
 
 var _ = Describe("kubectl application import --adopt", func() {
-	It("finishes the adoption when it is repeated after an interruption at any write", func(ctx SpecContext) {
+	It("finishes an interrupted adoption when it is run again, whichever write was interrupted", func(ctx SpecContext) {
 		plugin := must(harness.BuildPlugin(ctx))
 		network := must(faultproxy.Start(env.Config()))
 		DeferCleanup(network.Close)

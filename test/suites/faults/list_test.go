@@ -44,8 +44,8 @@ var _ = Describe("The operator applies the edits that it missed once its lists a
 	}
 })
 
-var _ = Describe("An API server that returns stale lists", func() {
-	It("does not make the operator skip an edit if the children are stale", func(ctx SpecContext) {
+var _ = Describe("When the API server returns stale lists, the operator", func() {
+	It("applies every edit, even if the stale children already match the new spec", func(ctx SpecContext) {
 		listOld(ctx, "deployments", "services")
 		givenSynced(ctx, numbered(applicationCount), newPort)
 		givenSynced(ctx, numbered(applicationCount), exposed) // the spec that the stale children match
@@ -53,7 +53,7 @@ var _ = Describe("An API server that returns stale lists", func() {
 		catchUp(ctx) // later specs need the operator's watches to work
 	})
 
-	It("delays edits, but does not make the operator revert any, if the Applications are stale", func(ctx SpecContext) {
+	It("applies edits late, but reverts none, if the listed Applications are stale", func(ctx SpecContext) {
 		edited := listOld(ctx, v1alpha1.Resource)
 		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(holdPeriod).Should(BeEmpty())
 		applyAll(ctx, numbered(applicationCount), newPort)

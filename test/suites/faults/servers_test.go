@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("Crashes of the API server and of etcd while all Applications are being edited", func() {
-	It("lose no edit, and the operator stops writing afterwards", func(ctx SpecContext) {
+var _ = Describe("When the API server and etcd crash while all Applications are being edited, the operator", func() {
+	It("loses no edit, and stops writing afterwards", func(ctx SpecContext) {
 		crashes := 2
 		if long() {
 			crashes = 50

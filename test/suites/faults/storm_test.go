@@ -24,8 +24,8 @@ import (
 // faultPeriod is how long each set of faults lasts during a storm.
 const faultPeriod = 300 * time.Millisecond
 
-var _ = Describe("A storm of random faults while several managers edit many Applications", func() {
-	It("loses no manager's write, and the operator is idle afterwards", func(ctx SpecContext) {
+var _ = Describe("After many random faults during concurrent edits by several managers, the operator", func() {
+	It("has lost no manager's write, and becomes idle", func(ctx SpecContext) {
 		seed, duration := uint64(GinkgoRandomSeed()), 15*time.Second
 		if long() {
 			duration = 10 * time.Minute

@@ -24,8 +24,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("A webhook that denies Deployments with a different message each time", func() {
-	DescribeTable("causes one status write and retries with back-off, and the operator recovers once it is removed",
+var _ = Describe("When a webhook denies Deployments with a different message each time, the operator", func() {
+	DescribeTable("writes the status once, and retries with back-off until the webhook is removed",
 		func(ctx SpecContext, before string, code int32, reason string) {
 			names := numbered(5)
 			if before != "" {
