@@ -103,7 +103,7 @@ func chartSpecs(s *site) {
 		}
 	})
 
-	It("installs, upgrades, moves to kustomize and back, and uninstalls", func(ctx SpecContext) {
+	It("can be installed, upgraded, replaced by kustomize and back, and uninstalled", func(ctx SpecContext) {
 		commands, upgrade := section("With Helm"), strings.TrimSpace(section("Upgrade with Helm")[0])
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		s.startWithApplications(ctx)

@@ -12,7 +12,7 @@ import (
 // upgradeAfterEditsSpecs declares the specs in which Helm 4 upgrades a manually edited release, in a cluster without
 // the operator and its CRD.
 func upgradeAfterEditsSpecs(s *site) {
-	It("is upgraded without force after the commands that conflicts prints", func(ctx SpecContext) {
+	It("is upgraded without force after running the commands printed by kubectl application conflicts", func(ctx SpecContext) {
 		chart, err := filepath.Abs("testdata/store")
 		Expect(err).NotTo(HaveOccurred())
 		release := " store '" + chart + "' --namespace shop"

@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("Three shards", func() {
-	It("each reconcile only their own Applications, and moving one by its label does not write its Deployment", func(ctx SpecContext) {
+var _ = Describe("Three operator shards", func() {
+	It("reconcile only their own Applications, and do not write the Deployment of one that changes shards", func(ctx SpecContext) {
 		const perShard = 3
 		shards := []string{"red", "green", "blue"}
 		account := func(shard string) string {

@@ -79,7 +79,7 @@ func uninstallSpecs(s *site) {
 			"the Application must wait for an operator to remove its finalizer")
 	}
 
-	It("in the wrong order can be completed by starting an operator again", func(ctx SpecContext) {
+	It("can be completed by starting an operator again if the steps were run in the wrong order", func(ctx SpecContext) {
 		uninstallOperatorFirst(ctx)
 		commands := strings.SplitAfterN(section("Recover from a partial uninstall")[0], "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
@@ -88,7 +88,7 @@ func uninstallSpecs(s *site) {
 		s.expectGone(ctx, before)
 	})
 
-	It("in the wrong order can be completed without an operator", func(ctx SpecContext) {
+	It("can be completed without an operator if the steps were run in the wrong order", func(ctx SpecContext) {
 		uninstallOperatorFirst(ctx)
 		commands := strings.SplitAfterN(strings.ReplaceAll(section("Recover from a partial uninstall")[1], "/web ", "/policy-orphan "), "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
