@@ -23,7 +23,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("Admission control of the children", func() {
+var _ = Describe("With admission control on the children, the operator", func() {
 	It("reports an exceeded quota, and creates the Deployment once the quota is raised", func(ctx SpecContext) {
 		setQuota := createQuota(ctx, "count/deployments.apps")
 		eventuallyDryRun(ctx, MatchError(ContainSubstring("exceeded quota")))
@@ -57,7 +57,7 @@ var _ = Describe("Admission control of the children", func() {
 		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 
-	It("asks for two separate edits when a policy that the live Deployment violates blocks the replica hand-over", func(ctx SpecContext) {
+	It("asks for two separate spec edits when a policy denies the replica hand-over of the live Deployment", func(ctx SpecContext) {
 		given(ctx, "{image: old.example/web:1, replicas: 3}")
 		counted := countReplicas(ctx)
 		addPolicy(ctx, "Validating", `
@@ -76,7 +76,7 @@ var _ = Describe("Admission control of the children", func() {
 		Expect(counted.values(ctx)).To(Equal([]int32{3}))
 	})
 
-	It("asks for two separate edits when a policy that the live Deployment violates blocks a strategy change", func(ctx SpecContext) {
+	It("asks for two separate spec edits when a policy denies the strategy change of the live Deployment", func(ctx SpecContext) {
 		given(ctx, "{image: old.example/web:1}")
 		addPolicy(ctx, "Validating", `
   validations: [{expression: "object.spec.template.spec.containers.all(c, c.image.startsWith('new.example/'))", message: "only images of new.example"}]`)
@@ -219,7 +219,7 @@ var _ = Describe("Admission control of the children", func() {
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal(image))
 	})
 
-	It("takes the replicas back and applies the rest of the spec when a webhook enforces a minimum count", func(ctx SpecContext) {
+	It("owns the replica count again when spec.replicas is set, even if a webhook raises the count", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
 		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
@@ -371,7 +371,7 @@ var _ = Describe("Admission control of the children", func() {
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:2"))
 	})
 
-	It("deploys an image that waited for a Service conflict, despite a restart and a webhook that pins digests", func(ctx SpecContext) {
+	It("deploys a delayed image once the Service's conflict ends, even if a webhook pins tags to digests", func(ctx SpecContext) {
 		_, push := pinImages(ctx)
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))

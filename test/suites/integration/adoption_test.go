@@ -144,7 +144,7 @@ var _ = Describe("An existing object with the adopt annotation", func() {
 		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
-	It("is adopted as soon as its manager resolves a conflict, although the object lacks the operator's label", func(ctx SpecContext) {
+	It("is adopted as soon as a conflict is resolved, although it lacks the operator's label", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "somebody", byApply)))
@@ -167,7 +167,7 @@ var _ = Describe("An existing object with the adopt annotation", func() {
 		expectNoFailures()
 	})
 
-	It("has its leftovers from a client-side apply named in the Synced message", func(ctx SpecContext) {
+	It("keeps the fields left by a client-side apply, and the Synced message lists them", func(ctx SpecContext) {
 		By("applying the variable OLD and an extra port with client-side apply")
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
@@ -192,7 +192,7 @@ spec:
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("OLD"))))
 	})
 
-	It("has list entries without an owner named in the Synced message, as does a child that the operator created", func(ctx SpecContext) {
+	It("keeps list entries that have no owner, and the Synced message lists them", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		editApp(ctx, "ops", "env: [{name: OLD, value: a}]")
 		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 90, name: old, targetPort: 90}]}}")
@@ -214,7 +214,7 @@ spec:
 			Not(ContainSubstring("that no manager owns"))))
 	})
 
-	It("loses its client-side apply leftovers under --legacy-field-managers=kubectl-client-side-apply", func(ctx SpecContext) {
+	It("loses the fields left by a client-side apply under --legacy-field-managers=kubectl-client-side-apply", func(ctx SpecContext) {
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}

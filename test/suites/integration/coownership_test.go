@@ -10,7 +10,7 @@ import (
 )
 
 var _ = Describe("A field that another manager owns with the same value", func() {
-	It("is shared, and keeps its value when the other manager releases it", func(ctx SpecContext) {
+	It("is shared, and keeps its value when the other manager gives it up", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
 		By("applying the same values without force")
@@ -95,7 +95,7 @@ spec:
 	})
 })
 
-var _ = Describe("A variable with an explicit empty value", func() {
+var _ = Describe("An environment variable with an explicit empty value", func() {
 	DescribeTable("conflicts when another manager sets a value, and is owned again once the value is empty", func(ctx SpecContext, spec string) {
 		given(ctx, "{image: registry.example/web:1, "+spec+"}")
 		value := appField(`env[name="FLAG"].value`)
@@ -137,8 +137,8 @@ var _ = Describe("A variable with an explicit empty value", func() {
 	})
 })
 
-var _ = Describe("A shared variable that is removed from the spec", func() {
-	DescribeTable("is named as a leftover in the Synced message", func(ctx SpecContext, rest string) {
+var _ = Describe("An environment variable that is removed from the spec but shared with another manager", func() {
+	DescribeTable("stays in the Deployment and is named in the Synced message", func(ctx SpecContext, rest string) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: OLD, value: a}, {name: NEW, value: b}]}")
 		applyDeployment(ctx, "other", "\nspec: {template: {spec: {containers: [{name: app, env: [{name: OLD, value: a}]}]}}}")
 		write(ctx, "{image: registry.example/web:1, env: ["+rest+"]}")

@@ -46,7 +46,7 @@ var _ = Describe("A manual change to a child", func() {
 		Entry("the container's port", childStub("Deployment"), `{spec: {template: {spec: {containers: [{name: app, ports: null}]}}}}`),
 	)
 
-	It("is reverted without losing another manager's port when it removes the label that the cache selects by", func(ctx SpecContext) {
+	It("is reverted, and another manager's port is kept, when the change removes the operator's cache label", func(ctx SpecContext) {
 		edit(ctx, "kubectl-edit", serviceStub(), "{spec: {ports: [{name: more, port: 9090}]}}")
 		for range 20 {
 			edit(ctx, "kubectl-label", serviceStub(), "{metadata: {labels: {owner: null}}}")

@@ -72,7 +72,7 @@ var _ = Describe("Events", func() {
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(BeEmpty())
 	})
 
-	It("report a field that left the spec but stays in the child because another manager shares it", func(ctx SpecContext) {
+	It("report a field that was removed from the spec but stays in the child because another manager shares it", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, command: [serve]}")
 		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3, template: {spec: {containers: [{name: app, command: [serve, --debug]}]}}}}")
 		Eventually(ctx, eventReasons).Should(ConsistOf("Warning FieldConflict"))
@@ -90,7 +90,7 @@ var _ = Describe("Events", func() {
 		Expect(eventNotes(ctx, v1alpha1.ReasonFieldsRetained)).To(HaveLen(1))
 	})
 
-	It("report an existing object of a child's name, an invalid spec and a pause", func(ctx SpecContext) {
+	It("report a name collision with an existing object, an invalid spec and a pause", func(ctx SpecContext) {
 		applyService(ctx, "somebody", foreignService)
 		write(ctx, exposedSpec)
 		Eventually(ctx, eventReasons).Should(ConsistOf("Warning ResourceExists"))

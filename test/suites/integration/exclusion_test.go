@@ -54,8 +54,8 @@ func byDroppingManager(child func() client.Object) func(SpecContext) {
 	return func(ctx SpecContext) { dropManager(ctx, "kubectl-edit", child()) }
 }
 
-var _ = Describe("Another manager's field that cannot coexist with a desired field", func() {
-	DescribeTable("is a predicted conflict that blocks under Abort, is yielded under Yield, and ends when released:",
+var _ = Describe("Another manager's field that cannot coexist with a field of the spec", func() {
+	DescribeTable("blocks the apply under Abort and is yielded under Yield, until the manager gives the field up:",
 		func(ctx SpecContext, e exclusion) {
 			e.conflict.Name = web
 			spec := func(policy, more string) string {

@@ -76,7 +76,7 @@ var _ = Describe("An existing workload with its own names and labels", func() {
 		expectNoWrites(mark)
 	})
 
-	It("has its extra list entries reported as leftovers, but not its defaulted fields", func(ctx SpecContext) {
+	It("has its extra list entries, but not its defaulted fields, reported as fields outside the spec", func(ctx SpecContext) {
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
@@ -91,7 +91,7 @@ spec:
 			ContainSubstring(`has fields that are not in the spec: .spec.template.spec.initContainers[name="proxy"] of "kubectl-client-side-apply". They`)))
 	})
 
-	It("gets a default label back once another manager releases that label", func(ctx SpecContext) {
+	It("gets a default label back once another manager gives up that label", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		waitForQuiet()
 		mark, generation := auditMark(), mustGet(ctx, deployment).Generation
@@ -135,7 +135,7 @@ spec:
 		waitForQuiet()
 	})
 
-	It("can have spec.selector corrected only until the Deployment exists", func(ctx SpecContext) {
+	It("allows a correction of spec.selector only until the Deployment exists", func(ctx SpecContext) {
 		const image, misspelt = "{image: registry.example/web:1, ",
 			"selector: {matchLabels: {app: other}, matchExpressions: [{key: tier, operator: in, values: [a]}]}"
 		write(ctx, image+misspelt+"}")

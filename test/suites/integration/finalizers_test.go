@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("Applying null metadata.finalizers, as Helm and GitOps tools can, under deletionPolicy Orphan", func() {
+var _ = Describe("A manifest with deletionPolicy Orphan and null metadata.finalizers", func() {
 	applyNullFinalizers := func(ctx context.Context, policy, image string) {
 		GinkgoHelper()
 		kubectl(ctx, "apply", "--server-side", "--field-manager=helm", "--filename="+writeFile(
@@ -44,7 +44,7 @@ var _ = Describe("Applying null metadata.finalizers, as Helm and GitOps tools ca
 		expectOrphanedOnDelete(ctx)
 	})
 
-	It("still gets the finalizer when the Application already has a Deployment", func(ctx SpecContext) {
+	It("still results in the operator's finalizer if the Application already has a Deployment", func(ctx SpecContext) {
 		applyNullFinalizers(ctx, "Delete", "registry.example/web:1")
 		eventuallySynced(ctx)
 		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")

@@ -67,7 +67,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})
 
-	It("reports Forbidden when it cannot delete a Service that left the spec", func(ctx SpecContext) {
+	It("reports Forbidden when it cannot delete a Service that was removed from the spec", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		grant := revoke(ctx, "delete", "", "services")
 		write(ctx, "{image: registry.example/web:1, port: 8080}")
@@ -76,7 +76,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 		eventuallyGone(ctx, serviceStub())
 	})
 
-	It("reports Forbidden when it cannot get an unrelated Deployment of the child's name", func(ctx SpecContext) {
+	It("reports Forbidden when it cannot get an unrelated Deployment that has the child's name", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		grant := revoke(ctx, "get", "apps", "deployments")
 		write(ctx, exposedSpec)
@@ -86,7 +86,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 		expectRecovery(ctx, grant)
 	})
 
-	It("keeps the last known Deployment status when it cannot get a Deployment that left the cache", func(ctx SpecContext) {
+	It("keeps the last known Deployment status when it cannot get a Deployment that is missing from the cache", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))

@@ -21,7 +21,7 @@ spec:
 	foreignService = "spec: {ports: [{port: 80}]}"
 )
 
-var _ = Describe("An object that has a child's name but does not belong to the Application", func() {
+var _ = Describe("An unrelated object that has the name of an Application's child", func() {
 	It("is left unchanged if it is a Deployment, and the Service is still created", func(ctx SpecContext) {
 		By("creating a Deployment by hand")
 		applyDeployment(ctx, "somebody", foreignDeployment)
@@ -114,7 +114,7 @@ var _ = Describe("An object that has a child's name but does not belong to the A
 		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
-	It("blocks the child until its deletion is complete", func(ctx SpecContext) {
+	It("delays the creation of the child while it is being deleted", func(ctx SpecContext) {
 		By("creating a Deployment whose finalizer delays its deletion")
 		applyDeployment(ctx, "somebody", "  finalizers: [example.com/hold]"+foreignDeployment)
 		write(ctx, exposedSpec)

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("An interrupted hand-over of spec.replicas", func() {
+var _ = Describe("An interrupted hand-over of the replica count", func() {
 	const scaledFurther = "{image: registry.example/web:1, replicas: 6}"
 
 	DescribeTable("is completed after a restart, with no intermediate count, when the operator crashes",
@@ -90,7 +90,7 @@ var _ = Describe("An interrupted hand-over of spec.replicas", func() {
 			HaveEach(Or(ContainSubstring("the object has been modified"), ContainSubstring("Apply failed with 1 conflict")))))
 	})
 
-	It("does not reset the count when the cleanup apply is based on a stale cached Deployment", func(ctx SpecContext) {
+	It("does not reset the count when the operator removes the hand-over manager based on a stale cache", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManagerHandover), func() bool {

@@ -117,7 +117,7 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("is released without a hand-over when another manager shares the field", func(ctx SpecContext) {
+	It("is given up without a hand-over when another manager shares the field", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		applyDeployment(ctx, "gitops", "spec: {replicas: 3}")
 		catchUp()
@@ -170,7 +170,7 @@ var _ = Describe("spec.replicas", func() {
 		Expect(counted.values(ctx)).To(Equal([]int32{0}))
 	})
 
-	It("is optional: without it, a deleted Deployment is re-created with its last count", func(ctx SpecContext) {
+	It("can be absent, in which case a deleted Deployment is re-created with its last count", func(ctx SpecContext) {
 		given(ctx, unscaledSpec)
 		for _, count := range []int32{4, 0} {
 			scale(ctx, "kube-controller-manager", count)
@@ -251,7 +251,7 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("overwrites an autoscaler's count that managedFields does not record, and conflicts with its next scale", func(ctx SpecContext) {
+	It("overwrites an autoscaler's count that has no recorded owner, and conflicts when the autoscaler scales again", func(ctx SpecContext) {
 		By("scaling while the field has no owner, so that the API server records no manager for the scale")
 		given(ctx, unscaledSpec)
 		scale(ctx, "kube-controller-manager", 4)

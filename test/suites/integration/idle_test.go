@@ -70,7 +70,7 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		Consistently(func() (cluster.Events, error) { return env.OperatorRequests(mark, cluster.InNamespace(namespace)) }).Should(BeEmpty())
 	})
 
-	It("has neither applied nor claimed any zero value", func(ctx SpecContext) {
+	It("has applied no zero values, and owns no fields that the spec does not set", func(ctx SpecContext) {
 		given(ctx, spec)
 		bodies := writesSince(begin, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services")))
 		Expect(bodies).To(HaveLen(2))
@@ -82,7 +82,7 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		}
 	})
 
-	It("has claimed none of the spec's empty lists and maps", func(ctx SpecContext) {
+	It("owns none of the spec's empty lists and maps", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, command: [], args: [], env: [], envFrom: [], resources: {limits: {}, requests: {}}}")
 		waitForQuiet()
 		mark := auditMark()

@@ -171,7 +171,7 @@ var _ = Describe("A conflict", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("on one child does not block the other child, causes no requests, and is reported as a blocked update", func(ctx SpecContext) {
+	It("blocks only the affected child, and causes no requests while it lasts", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
@@ -190,7 +190,7 @@ var _ = Describe("A conflict", func() {
 	})
 })
 
-var _ = Describe("A child whose creation is delayed by admission until its Application has been replaced", func() {
+var _ = Describe("A child that is created late, after its Application was replaced by one of the same name,", func() {
 	It("is not modified for the new Application, which waits for the child's deletion", func(ctx SpecContext) {
 		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
 			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())

@@ -13,7 +13,7 @@ import (
 )
 
 var _ = Describe("A spec edit that could interrupt traffic", func() {
-	DescribeTable("is blocked, until the remedy is followed, when another manager's working Service port",
+	DescribeTable("is blocked until the message's advice is followed, when another manager's working Service port",
 		func(ctx SpecContext, target, edited, remedy string) {
 			given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 			edit(ctx, "ops", serviceStub(), "{spec: {ports: [{name: legacy, port: 80, targetPort: "+target+"}]}}")

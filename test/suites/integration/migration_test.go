@@ -160,7 +160,7 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		Expect(managedFieldsPatches("deployments", begin)).To(HaveLen(1))
 	})
 
-	It("lose the Update claims of --one-time-field-managers only once the spec has the same value", func(ctx SpecContext) {
+	It("lose the ownership entries of --one-time-field-managers only once the spec has the same values", func(ctx SpecContext) {
 		given(ctx, "{image: a:1, replicas: 2, args: [one]}")
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--one-time-field-managers=kubectl,kubectl-set,gitops")...)).To(Succeed())
@@ -277,7 +277,7 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		expectNoFailures()
 	})
 
-	It("are migrated without losing the claim of a manager that writes at the same time", func(ctx SpecContext) {
+	It("are migrated without losing the ownership of a manager that writes at the same time", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		old.upgrade(ctx, "{image: registry.example/web:1, paused: true}", func() {})
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))

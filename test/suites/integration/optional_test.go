@@ -216,7 +216,7 @@ var _ = Describe("spec.autoscaling", func() {
 		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
 	})
 
-	DescribeTable("can be switched to spec.replicas and back, even if the operator is stopped", func(ctx SpecContext, verb, group, resource string) {
+	DescribeTable("can be switched to spec.replicas and back, even if the operator stops", func(ctx SpecContext, verb, group, resource string) {
 		given(ctx, autoscaled)
 		scale(ctx, autoscalerManager, 5)
 		grant := revoke(ctx, verb, group, resource)
@@ -235,8 +235,8 @@ var _ = Describe("spec.autoscaling", func() {
 		given(ctx, autoscaled)
 		Expect(mustGet(ctx, deployment)).To(replicas(4))
 	},
-		Entry("before it drops the autoscaler's claim", "patch", "apps", "deployments"),
-		Entry("before it pins the autoscaler", "patch", "autoscaling", "horizontalpodautoscalers"),
+		Entry("before it removes the autoscaler's ownership of the count", "patch", "apps", "deployments"),
+		Entry("before it limits the autoscaler to the desired count", "patch", "autoscaling", "horizontalpodautoscalers"),
 		Entry("before it deletes the autoscaler", "delete", "autoscaling", "horizontalpodautoscalers"),
 	)
 
@@ -298,7 +298,7 @@ var _ = Describe("spec.serviceName", func() {
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of web"))
 	})
 
-	It("does not cause the pruning of a user's Service that has the Application as its owner", func(ctx SpecContext) {
+	It("does not make the operator delete a user's Service that has the Application as its owner", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		tied := mustGet(ctx, service)
 		tied.Name, tied.ResourceVersion, tied.UID, tied.ManagedFields, tied.Spec.ClusterIP, tied.Spec.ClusterIPs = "copy", "", "", nil, "", nil

@@ -173,7 +173,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		eventuallyGone(ctx, applicationStub())
 	})
 
-	It("does not modify an object of a child's name that does not belong to the Application", func(ctx SpecContext) {
+	It("does not modify an unrelated object that has a child's name", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		before := snapshot(mustGet(ctx, deployment))
 		write(ctx, orphanSpec)
@@ -248,7 +248,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("orphans the children when it is set again, and the Application deleted, just before the finalizer is removed", func(ctx SpecContext) {
+	It("orphans the children if the policy is restored and the Application is deleted during the finalizer's removal", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		waitForQuiet()
 		before := children(ctx)
@@ -300,7 +300,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Expect(mustGet(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
 	})
 
-	It("releases children that the garbage collector orphaned first, but not those of an earlier Application", func(ctx SpecContext) {
+	It("gives up the fields of children that the garbage collector orphaned, unless an earlier Application created them", func(ctx SpecContext) {
 		collect := func() { // in place of the garbage collector, after kubectl delete --cascade=orphan
 			for _, child := range []client.Object{deploymentStub(), serviceStub()} {
 				Expect(env.MergeYAML(ctx, "kube-controller-manager", child, "{metadata: {ownerReferences: null}}")).To(Succeed())
@@ -335,7 +335,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("leaves list entries without an owner, which the status of an adopting Application names", func(ctx SpecContext) {
+	It("leaves list entries without an owner, and the status of an adopting Application lists them", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: OLD, value: a}], deletionPolicy: Orphan}")
 		waitForQuiet()
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")

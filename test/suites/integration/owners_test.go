@@ -57,7 +57,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 		))
 	})
 
-	It("is not needed for a child that was re-created by POST under the operator's manager name, which is migrated", func(ctx SpecContext) {
+	It("is not produced for a child that a client re-created under the operator's manager name", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		child := mustGet(ctx, deployment)
 
@@ -94,7 +94,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 		eventuallySynced(ctx)
 	})
 
-	It("names ancient-changes when the API server has merged many managers into that entry", func(ctx SpecContext) {
+	It("names the manager ancient-changes when the API server has merged many managers into that entry", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "manager-0", deploymentStub(), otherImage)
 		for i := range 12 {

@@ -24,7 +24,7 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {sessionAffinity: None}}")
 	}
 
-	It("is left unchanged under Abort, and the message names the partial object that sets it", func(ctx SpecContext) {
+	It("is left unchanged under Abort, and the message says which of the two sets the field", func(ctx SpecContext) {
 		given(ctx, under("Abort"))
 		causeConflicts(ctx)
 		Eventually(ctx, application).Should(And(

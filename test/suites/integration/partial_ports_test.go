@@ -92,7 +92,7 @@ var _ = Describe("Ports that share a number", func() {
 	})
 })
 
-var _ = Describe("A Service with a partial object in spec.service", func() {
+var _ = Describe("A Service that is customized by spec.service", func() {
 	It("switches between all types, keeps its cluster IP, and needs no further writes after each switch", func(ctx SpecContext) {
 		partials := map[string]string{
 			"ClusterIP":    "metadata: {annotations: {example.com/pool: a}}, spec: {sessionAffinity: ClientIP, ports: [{name: more, port: 9090}]}",

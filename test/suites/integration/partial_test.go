@@ -23,10 +23,10 @@ func ownedLeaves(ctx context.Context, path string) (list []string) {
 	return list
 }
 
-var _ = Describe("A partial Deployment or Service", func() {
+var _ = Describe("A partial object in spec.deployment or spec.service", func() {
 	const pod = ".spec.template.spec"
 
-	It("is merged over the generated child, and adds only its own fields to the operator's claims", func(ctx SpecContext) {
+	It("is merged over the generated child, and the operator additionally owns only the partial object's fields", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		before := ownedByOperator(mustGet(ctx, deployment))
 		given(ctx, partialPod("{containers: [{name: app, securityContext: {runAsNonRoot: true}}, {name: proxy, image: proxy}], terminationGracePeriodSeconds: 5}"))
@@ -45,7 +45,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		Expect(ownedByOperator(mustGet(ctx, deployment))).To(Equal(before))
 	})
 
-	It("owns an empty value only if the API type distinguishes it from an absent field, and ignores nulls", func(ctx SpecContext) {
+	It("makes the operator own an empty value only if it differs from an absent field, and never a null", func(ctx SpecContext) {
 		given(ctx, `{image: registry.example/web:1, deployment: {metadata: {annotations: {}}, spec: {strategy: null, minReadySeconds: null, paused: false, template: {spec: {
 			dnsPolicy: "", restartPolicy: "", schedulerName: "", terminationGracePeriodSeconds: 0, enableServiceLinks: false,
 			nodeSelector: {}, tolerations: [], affinity: null, hostAliases: null, containers: [{name: app, args: [], env: null, workingDir: null,
@@ -108,7 +108,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 			"spec.deployment.spec.template.spec.contianers: there is no such field; did you mean containers?"),
 		Entry("a Service field of the wrong type", "service: {spec: {externalIPs: {a: b}}}",
 			"spec.service.spec.externalIPs: it must be a list, not an object"),
-		Entry("a field that a short field also sets", "deployment: {spec: {replicas: 3}}",
+		Entry("a field that a top-level spec field, such as spec.image, also sets", "deployment: {spec: {replicas: 3}}",
 			"spec.deployment.spec.replicas: spec.replicas sets this field as well: keep one of the two"),
 		Entry("fields that are reserved for the operator", "deployment: {metadata: {name: other}, spec: {selector: {matchLabels: {app: other}}}}",
 			"spec.deployment.metadata.name: the operator or Kubernetes sets it: remove it; "+
@@ -202,7 +202,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		expectNoFailures()
 	})
 
-	It("reports OwnershipLost and leftovers for its sidecar after managedFields were cleared", func(ctx SpecContext) {
+	It("has a changed sidecar reported as OwnershipLost after managedFields were cleared", func(ctx SpecContext) {
 		given(ctx, partialPod("{containers: [{name: proxy, image: proxy:1}]}"))
 		whileOperatorIsDown(ctx, func() {
 			Expect(env.MergeYAML(ctx, "wiper", deploymentStub(), "{metadata: {managedFields: [{}]}}")).To(Succeed())

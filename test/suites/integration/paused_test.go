@@ -83,7 +83,7 @@ var _ = Describe("A paused Application", func() {
 		isReady()
 	})
 
-	It("does not get a deleted Deployment re-created", func(ctx SpecContext) {
+	It("does not make the operator re-create a deleted Deployment", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:2, replicas: 2}")
 		write(ctx, paused)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))

@@ -6,7 +6,7 @@ import (
 )
 
 var _ = Describe("The name of spec.port", func() {
-	It("keeps another manager's value only while no probe refers to the default name", func(ctx SpecContext) {
+	It("may be changed by another manager without a conflict, unless a probe refers to the default name", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080}")
 		editApp(ctx, "ops", "ports: [{containerPort: 8080, name: http}]")
 		given(ctx, "{image: registry.example/web:2, port: 8080}")
@@ -37,7 +37,7 @@ var _ = Describe("The name of spec.port", func() {
 		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "")))
 	})
 
-	It("is the Service's target port, and the port number is the target when the name is empty", func(ctx SpecContext) {
+	It("is used as the Service's target port, unless it is empty and the port number is used", func(ctx SpecContext) {
 		for _, step := range []struct{ spec, target string }{
 			{"port: 80, portName: ''", "80"},
 			{"port: 80, service: {spec: {ports: [{port: 80, targetPort: 80}]}}", "80"}, // for use while some pods lack the name

@@ -7,13 +7,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("An Application without spec.expose", func() {
+var _ = Describe("When spec.expose is removed from an Application, the operator", func() {
 	const (
 		exposed   = "{image: registry.example/web:1, port: 8080, expose: ClusterIP}"
 		unexposed = "{image: registry.example/web:1, port: 8080}"
 	)
 
-	It("has its previous Service deleted with UID and resourceVersion preconditions", func(ctx SpecContext) {
+	It("deletes the Service with UID and resourceVersion preconditions", func(ctx SpecContext) {
 		given(ctx, exposed)
 		before := mustGet(ctx, service)
 		mark := auditMark()
@@ -33,7 +33,7 @@ var _ = Describe("An Application without spec.expose", func() {
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 	})
 
-	It("gets a new Service when spec.expose is set again", func(ctx SpecContext) {
+	It("creates a new Service once spec.expose is set again", func(ctx SpecContext) {
 		given(ctx, exposed)
 		first := mustGet(ctx, service)
 		given(ctx, unexposed)
@@ -41,7 +41,7 @@ var _ = Describe("An Application without spec.expose", func() {
 		Expect(mustGet(ctx, service).UID).NotTo(Equal(first.UID))
 	})
 
-	It("has its Service deleted when the field was removed while the operator was down", func(ctx SpecContext) {
+	It("deletes the Service even if the removal happened while the operator was down", func(ctx SpecContext) {
 		given(ctx, exposed)
 
 		By("removing spec.expose while the operator is down")
@@ -50,7 +50,7 @@ var _ = Describe("An Application without spec.expose", func() {
 		eventuallyGone(ctx, serviceStub())
 	})
 
-	It("has its Service deleted even if the Service has left the operator's cache", func(ctx SpecContext) {
+	It("deletes the Service even if it is missing from the cache", func(ctx SpecContext) {
 		given(ctx, exposed)
 
 		By("pausing, and removing the label by which the operator's cache selects")
@@ -64,7 +64,7 @@ var _ = Describe("An Application without spec.expose", func() {
 		eventuallyGone(ctx, serviceStub())
 	})
 
-	It("has its Service deleted even if the Service has left the cache and the first attempt fails", func(ctx SpecContext) {
+	It("deletes the Service even if it is missing from the cache and the first attempt fails", func(ctx SpecContext) {
 		given(ctx, exposed)
 		var grant func()
 		whileOperatorIsDown(ctx, func() {
@@ -81,7 +81,7 @@ var _ = Describe("An Application without spec.expose", func() {
 		eventuallyGone(ctx, serviceStub())
 	})
 
-	It("does not delete a Service of the same name that it does not own", func(ctx SpecContext) {
+	It("does not delete a Service of the same name that the Application does not own", func(ctx SpecContext) {
 		By("creating a Service of the Application's name by hand")
 		applyService(ctx, "somebody", "spec: {ports: [{port: 80}]}")
 		before := snapshot(mustGet(ctx, service))

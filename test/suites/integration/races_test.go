@@ -111,7 +111,7 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		Expect(log[len(logged):]).NotTo(ContainSubstring("Reconciler error"))
 	})
 
-	It("does not modify a Deployment that a user creates just before the operator's own creation", func(ctx SpecContext) {
+	It("does not modify a Deployment that a user creates just before the operator would", func(ctx SpecContext) {
 		By("registering a webhook that creates a Deployment of the same name while it reviews the operator's request")
 		var asked, created atomic.Bool
 		webhook, err := env.ServeValidating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {

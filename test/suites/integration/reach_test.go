@@ -63,7 +63,7 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 			func(ctx SpecContext) { applyDeployment(ctx, "other", "") }),
 	)
 
-	DescribeTable("a Deployment port change waits until the Service can follow",
+	DescribeTable("a Deployment port change waits until the Service can be updated too",
 		func(ctx SpecContext, first, change, second, conflict string, release func(SpecContext)) {
 			given(ctx, first)
 			edit(ctx, "kubectl-patch", serviceStub(), change)

@@ -22,7 +22,7 @@ type rejectionCase struct {
 const podTemplate = "\nspec:\n  template:\n    spec:\n      "
 
 var _ = Describe("A live field outside the spec that makes the desired Deployment invalid", func() {
-	DescribeTable("is a conflict that blocks under Abort, is yielded under Yield, and ends when released:",
+	DescribeTable("blocks the apply under Abort and is yielded under Yield, until its manager gives it up:",
 		func(ctx SpecContext, r rejectionCase) {
 			spec := func(policy, image, rest string) string {
 				return "{image: " + image + ", conflictPolicy: " + policy + ", " + rest + "}"
@@ -200,7 +200,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		Expect(podSpec(ctx).Containers[0].Lifecycle).To(BeNil())
 	})
 
-	It("is left unchanged, and the spec reported as Invalid, when it is a grace period without an owner", func(ctx SpecContext) {
+	It("causes the reason Invalid and stays unchanged if it has no owner, such as a too short grace period", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "ops", deploymentStub(), "{spec: {template: {spec: {terminationGracePeriodSeconds: 40}}}}")
 		dropManager(ctx, "ops", deploymentStub())
@@ -214,7 +214,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 	})
 
-	It("is removed without a conflict when it is an unowned container with the name of a desired init container", func(ctx SpecContext) {
+	It("is removed without a conflict if it is a container that has no owner and the name of a desired init container", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: proxy, image: registry.example/proxy}]")
 		dropManager(ctx, "other", deploymentStub())
@@ -223,7 +223,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		expectQuietRestart(ctx)
 	})
 
-	DescribeTable("is reported as Invalid when it is a limit without an owner, until the spec sets the limit,", func(ctx SpecContext, policy string) {
+	DescribeTable("causes the reason Invalid if it is a resource limit without an owner, until the spec sets that limit,", func(ctx SpecContext, policy string) {
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "ops", "resources: {limits: {memory: 64Mi}}")
 		dropManager(ctx, "ops", deploymentStub())
@@ -241,7 +241,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 })
 
 var _ = Describe("A LoadBalancer Service that another manager changed to ClusterIP under Yield", func() {
-	DescribeTable("has its type yielded together with the dependent field", func(ctx SpecContext, rest string) {
+	DescribeTable("keeps the type ClusterIP, and the operator also omits the LoadBalancer field", func(ctx SpecContext, rest string) {
 		const spec = "{conflictPolicy: Yield, image: registry.example/web:1, port: 8080, expose: LoadBalancer, service: {spec: {sessionAffinity: %s, %s}}}"
 		given(ctx, fmt.Sprintf(spec, "None", rest))
 		edit(ctx, "ops", serviceStub(), "{spec: {type: ClusterIP}}")

@@ -28,7 +28,7 @@ var _ = Describe("A main container that another manager has renamed", func() {
 			client.FieldOwner("kubectl"))).To(Succeed())
 	}
 
-	DescribeTable("is reported as a conflict, and never runs beside the desired container,",
+	DescribeTable("is reported as a conflict, and no second container is added,",
 		func(ctx SpecContext, policy v1alpha1.ConflictPolicy, end func(ctx SpecContext), container, image string) {
 			given(ctx, fmt.Sprintf(spec, policy))
 			containers := countOf(ctx, func(child *appsv1.Deployment) int32 { return int32(len(child.Spec.Template.Spec.Containers)) })

@@ -7,8 +7,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("A Service value that persists after its field leaves the spec", func() {
-	DescribeTable("is reported with a remedy that works:",
+var _ = Describe("A Service value that persists after its field is removed from the spec", func() {
+	DescribeTable("is reported with advice that removes the value:",
 		func(ctx SpecContext, spec, kept string, end func(SpecContext)) {
 			given(ctx, partialService("ClusterIP", spec))
 			given(ctx, partialService("ClusterIP", "{sessionAffinity: ClientIP}"))
@@ -50,7 +50,7 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 		}
 	})
 
-	It("is reported as Invalid, with a remedy, when it prevents a change of the Service type", func(ctx SpecContext) {
+	It("is reported as Invalid, with advice, when it prevents a change of the Service type", func(ctx SpecContext) {
 		given(ctx, partialService("ClusterIP", "{clusterIP: None}"))
 		write(ctx, partialService("LoadBalancer", "{sessionAffinity: ClientIP}"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,

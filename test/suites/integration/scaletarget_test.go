@@ -10,7 +10,7 @@ import (
 )
 
 var _ = Describe("The scale subresource of an Application", func() {
-	It("works only with spec.replicas, and the Synced message points autoscalers to the Deployment otherwise", func(ctx SpecContext) {
+	It("works only with spec.replicas; without it, the Synced message advises scaling the Deployment", func(ctx SpecContext) {
 		scaleOf := func(object client.Object) error {
 			return env.Client.SubResource("scale").Get(ctx, object, &autoscalingv1.Scale{})
 		}

@@ -73,7 +73,7 @@ func storedStatus(ctx context.Context) map[string]any {
 }
 
 var _ = Describe("A status field that another manager wrote", func() {
-	DescribeTable("is reported and left unchanged until it is released, while the rest of the status is updated:",
+	DescribeTable("is reported and left unchanged until that manager gives it up, while the rest of the status is updated:",
 		func(ctx SpecContext, field, byHand, value, releasePatch string) {
 			given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 			rollOut(ctx)
@@ -160,7 +160,7 @@ var _ = Describe("A status field that another manager wrote", func() {
 			`{"conditions": CONDITIONS}`),
 	)
 
-	It("does not stop the conditions from following the current generation when it is observedGeneration", func(ctx SpecContext) {
+	It("does not keep the conditions at an old generation if the field is observedGeneration", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		patchStatus(ctx, "by-hand", `{"observedGeneration": 99}`)
 		conflicting := And(
@@ -179,7 +179,7 @@ var _ = Describe("A status field that another manager wrote", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("is named in the Synced message when it is status.conflicts itself", func(ctx SpecContext) {
+	It("is named in the Synced message if the field is status.conflicts itself", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
@@ -198,7 +198,7 @@ var _ = Describe("A status field that another manager wrote", func() {
 		expectNoFailures()
 	})
 
-	It("is kept and listed in status.conflicts when it is the message of a condition", func(ctx SpecContext) {
+	It("is kept and listed in status.conflicts if the field is the message of a condition", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		app := mustGet(ctx, application)
 		apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced).Message = "I know better"
@@ -235,7 +235,7 @@ var _ = Describe("A status field that another manager wrote", func() {
 })
 
 var _ = Describe("Another controller's condition on an Application", func() {
-	It("is neither changed nor claimed by the operator's status applies", func(ctx SpecContext) {
+	It("is neither changed nor owned by the operator after its status applies", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		patchStatus(ctx, "auditor", `{"conditions": `+conditionsWith(ctx,
 			`{"type": "Audited", "status": "True", "reason": "ByHand", "message": "fine", "lastTransitionTime": "2020-01-01T00:00:00Z"}`)+`}`)

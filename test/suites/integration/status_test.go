@@ -100,7 +100,7 @@ var _ = Describe("The status of an Application", func() {
 		Consistently(ctx, application).Should(HaveField("Status.Conditions", Not(beAudited())))
 	})
 
-	It("leaves another controller's condition unclaimed after managedFields were cleared", func(ctx SpecContext) {
+	It("does not make the operator own another controller's condition after managedFields were cleared", func(ctx SpecContext) {
 		const condition = `[{"type": "Audited", "status": %q, "reason": "ByHand", "message": "", "lastTransitionTime": "2020-01-01T00:00:00Z"}]`
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		applyAudited(ctx, fmt.Sprintf(condition, "True"))

@@ -39,7 +39,7 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 		return onDeployment(field, managedfields.BeforeFirstApply, byUpdate)
 	}
 
-	DescribeTable("is owned again after one unforced apply if it matches the spec, when the clearing happens",
+	DescribeTable("is owned again after one unforced apply if it matches the spec and was cleared",
 		func(ctx SpecContext, during func(ctx context.Context, wipe func())) {
 			given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 			rollOut(ctx)
@@ -66,7 +66,7 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 		Entry("while the operator is down", func(ctx context.Context, wipe func()) { whileOperatorIsDown(ctx, wipe) }),
 	)
 
-	It("is reported as OwnershipLost when the spec changes a field, and the remedy in the message works", func(ctx SpecContext) {
+	It("is reported as OwnershipLost when the spec changes a field, and the advice in the message works", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		wipe(ctx, deploymentStub())
 		Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
@@ -130,7 +130,7 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("keeps a field that is removed from the spec, and the Synced message names the leftover", func(ctx SpecContext) {
+	It("keeps a field that is removed from the spec, and the Synced message names that field", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		wipe(ctx, deploymentStub())
 		Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
@@ -159,7 +159,7 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 })
 
 var _ = Describe("A child with more Update managers than the API server tracks separately", func() {
-	It("has a conflict with ancient-changes, which ends when the desired value is written", func(ctx SpecContext) {
+	It("has a conflict with the merged manager ancient-changes until the desired value is written", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "manager-0", "image: 'registry.example/web:theirs'")
 		for i := range 12 {

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("A field that was yielded under conflictPolicy Yield", func() {
+var _ = Describe("A field that the operator left to another manager under conflictPolicy Yield", func() {
 	const spec = `{conflictPolicy: Yield, image: "registry.example/web:1", replicas: 2, env: [{name: A, value: ours}, {name: B, value: ours}]}`
 	var field string
 
@@ -29,7 +29,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 		Expect(ownedByOperator(mustGet(ctx, deployment))).NotTo(ContainElement(field))
 	})
 
-	DescribeTable("is owned again without force",
+	DescribeTable("is owned by the operator again, without force,",
 		func(ctx SpecContext, release func(ctx SpecContext)) {
 			release(ctx)
 			eventuallySynced(ctx)
@@ -59,7 +59,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 		Entry("when the child is deleted", func(ctx SpecContext) {
 			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		}),
-		Entry("when the other manager releases the field while the operator is down", func(ctx SpecContext) {
+		Entry("when the other manager gives up the field while the operator is down", func(ctx SpecContext) {
 			whileOperatorIsDown(ctx, func() { applyDeployment(ctx, "gitops", "") })
 		}),
 	)

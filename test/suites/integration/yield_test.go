@@ -159,7 +159,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		expectNoWrites(mark)
 	})
 
-	It("is not Ready after a manual scale to zero, because no manager can release that count", func(ctx SpecContext) {
+	It("leaves the Application not Ready after a manual scale to zero, because that count has no owner", func(ctx SpecContext) {
 		given(ctx, "{conflictPolicy: Yield, image: 'registry.example/web:1', replicas: 3}")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		rollOut(ctx)
