@@ -19,7 +19,7 @@ func configMapManifest(data string) string {
 var _ = Describe("On objects of any kind,", func() {
 	data := func(ctx context.Context) map[string]string { return get(ctx, &corev1.ConfigMap{}).Data }
 
-	It("transfer previews, asks, moves only ownership, and lists the fields that the next apply deletes", func(ctx SpecContext) {
+	It("the transfer command moves only ownership, after a preview and a confirmation", func(ctx SpecContext) {
 		Expect(env.CreateYAML(ctx, "kubectl-create", namespace, configMapManifest("{a: old, b: old, c: old}"))).To(Succeed())
 		transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
 		next := configMapManifest("{a: new, c: old}")
@@ -45,7 +45,7 @@ var _ = Describe("On objects of any kind,", func() {
 		Expect(data(ctx)).To(Equal(map[string]string{"a": "new", "c": "old"}))
 	})
 
-	It("owners --type finds a manually edited object in a list of several pages", func(ctx SpecContext) {
+	It("the owners command with --type finds a manually edited object in a list of several pages", func(ctx SpecContext) {
 		for i := range 120 {
 			Expect(env.ApplyYAML(ctx, "git", namespace,
 				fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%d, labels: {tier: a}}, data: {a: x}}", i))).To(Succeed())

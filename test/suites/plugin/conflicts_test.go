@@ -70,8 +70,8 @@ func (q conflictCause) setUp(ctx context.Context, spec string) {
 	awaitConflicts(ctx)
 }
 
-var _ = Describe("The conflicts command", func() {
-	It("exits with 0 and says so if there are no conflicts", func(ctx SpecContext) {
+var _ = Describe("kubectl application conflicts", func() {
+	It("prints that there are no conflicts, and exits with 0, if the Application has none", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		Expect(listConflicts(ctx)).To(BeEmpty())
 		r := plugin(ctx, "conflicts", "web")
@@ -80,13 +80,13 @@ var _ = Describe("The conflicts command", func() {
 		Expect(r.stderr).To(Equal("No conflicts.\n"))
 	})
 
-	It("exits with 0 and says so if the namespace has no Applications", func(ctx SpecContext) {
+	It("prints a notice and exits with 0 if the namespace has no Applications", func(ctx SpecContext) {
 		r := plugin(ctx, "conflicts")
 		Expect(r.code).To(BeZero())
 		Expect(r.stderr).To(Equal("No Applications found in " + namespace + " namespace.\n"))
 	})
 
-	DescribeTable("reports the field, its values and its owner, and prints commands that end the conflict:",
+	DescribeTable("reports a conflict and prints a command that ends it by",
 		func(ctx SpecContext, q conflictCause, description, outcome string) {
 			q.setUp(ctx, ourSpec)
 			found := listConflicts(ctx, "web")
@@ -187,7 +187,7 @@ var _ = Describe("The conflicts command", func() {
 		}
 	})
 
-	It("reports conflicts in the Application's status, and prints one command that ends all of them", func(ctx SpecContext) {
+	It("reports conflicts on the Application's status fields, and prints one command that ends all of them", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		kubectl(ctx, "", "patch", "applications.application.mycompany.io/web", "--subresource=status", "--type=merge", "--field-manager=liar",
 			`--patch={"status":{"message":"all is well","phase":"Failed"}}`, "--namespace="+namespace)

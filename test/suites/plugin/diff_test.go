@@ -65,7 +65,7 @@ var _ = Describe("The diff command", func() {
 			"# service/web in namespace ", " would be created\n", "\n@@ -0,0 +1,", "\n+  type: NodePort\n", "not: clusterIP", "not: nodePort"),
 		Entry("removing the Service", "{image: 'registry.example/web:1', port: 80, expose: ClusterIP}", "{image: 'registry.example/web:1', port: 80}",
 			"# service/web in namespace ", " would be deleted\n", "\n-  type: ClusterIP\n", "not: deployment/web"),
-		Entry("removing replicas from the spec, which hands the count over", ourSpec, strings.Replace(ourSpec, "replicas: 2, ", "", 1), "released: "+handedOver, "not: replicas: 1"),
+		Entry("removing replicas from the spec, which keeps the live count", ourSpec, strings.Replace(ourSpec, "replicas: 2, ", "", 1), "released: "+handedOver, "not: replicas: 1"),
 		Entry("removing a variable", ourSpec, "{image: 'registry.example/web:ours', replicas: 2, env: [{name: FIRST, value: x}]}",
 			`released: `+modeField+" is removed\n", "\n-        - name: MODE\n"),
 		Entry("a strategy type that excludes the defaulted rollingUpdate", ourSpec, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, deployment: {spec: {strategy: {type: Recreate}}}", 1),
@@ -74,7 +74,7 @@ var _ = Describe("The diff command", func() {
 			`imagePullPolicy falls back to the API server's default: "IfNotPresent"`, "\n-        imagePullPolicy: Never\n+        imagePullPolicy: IfNotPresent\n"),
 	)
 
-	It("predicts the new count when replicas returns to the spec after a hand-over", func(ctx SpecContext) {
+	It("predicts the new count when replicas is removed from the spec and later set again", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2, ", "", 1))
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 4", 1))
@@ -129,7 +129,7 @@ var _ = Describe("The diff command", func() {
 		}
 	})
 
-	It("agrees with the operator that a Deployment waits for its Service", func(ctx SpecContext) {
+	It("predicts that the operator delays a Deployment's update until its Service can be updated", func(ctx SpecContext) {
 		const spec = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP}"
 		const next = "{image: 'registry.example/web:2', port: 8080, portName: http, expose: ClusterIP}"
 		const waits = "is not updated until the Service can follow"
@@ -175,7 +175,7 @@ var _ = Describe("The diff command", func() {
 		Expect(theApplication(ctx).Spec.Expose).To(BeEmpty())
 	})
 
-	DescribeTable("predicts that the Application's applier removes an omitted field", func(ctx SpecContext, after string) {
+	DescribeTable("predicts the removal of a field that the Application's new manifest omits", func(ctx SpecContext, after string) {
 		givenSynced(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
 		r := pluginWithInput(ctx, manifest(after), "diff", "--filename=-")
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -231,7 +231,7 @@ var _ = Describe("The diff command", func() {
 		Expect(r.stdout).To(ContainSubstring("\n+  replicas: 3\n"))
 	})
 
-	It("reports that an existing Deployment that is not the Application's stays unchanged", func(ctx SpecContext) {
+	It("reports that an unrelated Deployment of the same name stays unchanged", func(ctx SpecContext) {
 		Expect(kubectl(ctx, "", "create", "deployment", "web", "--image=other", "--namespace="+namespace).code).To(BeZero())
 		r := diffFile(ctx, ourSpec)
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -286,7 +286,7 @@ var _ = Describe("The diff command", func() {
 })
 
 var _ = Describe("The render command", func() {
-	It("prints the operator's intent: applying it as the operator changes nothing", func(ctx SpecContext) {
+	It("prints the objects that the operator applies, so applying them under its manager name changes nothing", func(ctx SpecContext) {
 		givenSynced(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
 		// Compare only the generation and the operator's entry with its time, because controllers may write other
 		// fields meanwhile.

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("The diff command predicts that the operator delays the change of a child", func() {
+var _ = Describe("The diff command predicts that the operator delays", func() {
 	const (
 		exposed = "image: 'a:1', port: 8080, expose: ClusterIP"
 		routed  = exposed + ", route: {parentRefs: [{name: public}], hostnames: [a.example]}"
@@ -38,7 +38,7 @@ var _ = Describe("The diff command predicts that the operator delays the change 
 	}
 
 	// The CRD and the operator's permission for it are not cleaned up, because the operator never stops watching a kind.
-	It("if a route and its Service cannot change their port together", func(ctx SpecContext) {
+	It("a port change if the route and its Service cannot both be updated", func(ctx SpecContext) {
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		mustKubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../../deploy/components/routes/rule.yaml")
 		givenSynced(ctx, "{"+routed+"}")
@@ -56,26 +56,26 @@ var _ = Describe("The diff command predicts that the operator delays the change 
 		expectWaiting(ctx, agreed+", servicePort: 81", 1, "HTTPRoute web", "is not applied until Service web has its port")
 	})
 
-	It("if another child is invalid", func(ctx SpecContext) {
+	It("the change of a child if another child is invalid", func(ctx SpecContext) {
 		const balanced = "port: 8080, expose: LoadBalancer, service: {spec: {loadBalancerClass: example.com/"
 		givenSynced(ctx, "{image: 'a:1', "+balanced+"a}}}")
 		expectWaiting(ctx, "image: 'a:2', "+balanced+"b}}", 2, "Deployment web", "is not changed until the spec is valid")
 	})
 
-	It("if the spec that removes the child is invalid", func(ctx SpecContext) {
+	It("the deletion of a child if the new spec is invalid", func(ctx SpecContext) {
 		givenSynced(ctx, "{"+exposed+", disruptionBudget: {}}")
 		expectWaiting(ctx, exposed+", service: {spec: {externalIPs: [nonsense]}}", 2, "PodDisruptionBudget web",
 			"is not changed until the spec is valid")
 	})
 
-	It("if the Deployment cannot take over the replicas from an autoscaler", func(ctx SpecContext) {
+	It("the deletion of an autoscaler while a conflict blocks the Deployment's update", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'a:1', autoscaling: {maxReplicas: 4}}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
 		awaitConflicts(ctx)
 		expectWaiting(ctx, "image: 'a:1', replicas: 3", 1, "HorizontalPodAutoscaler web", "is not deleted until the Deployment is updated")
 	})
 
-	It("if only the Service has been restored", func(ctx SpecContext) {
+	It("the creation of the Deployment if only the Service has been restored from a backup", func(ctx SpecContext) {
 		mustKubectl(ctx, "create", "service", "clusterip", "web", "--tcp=8080")
 		mustKubectl(ctx, "label", "service/web", v1alpha1.LabelManagedBy+"="+v1alpha1.LabelOwnerValue)
 		expectWaiting(ctx, exposed, 1, "Deployment web", "is not created during a restore")

@@ -111,7 +111,7 @@ var portOfPartialEdited = exclusion{
 }
 
 var _ = Describe("Another manager's field that is mutually exclusive with a desired field", func() {
-	DescribeTable("is reported with the desired value, and each printed resolution ends the conflict:", func(ctx SpecContext, e exclusion, outcome string, n int) {
+	DescribeTable("is reported as a conflict, and a printed command ends it by", func(ctx SpecContext, e exclusion, outcome string, n int) {
 		givenSynced(ctx, e.spec)
 		e.provoke(ctx)
 		awaitConflicts(ctx)

@@ -108,8 +108,8 @@ func ownersByField(ctx context.Context) map[string][]string {
 	return owners
 }
 
-var _ = Describe("conflicts --filename", func() {
-	It("predicts real applies after random edits, and prints commands that end all conflicts and leftovers", func(ctx SpecContext) {
+var _ = Describe("kubectl application conflicts --filename", func() {
+	It("predicts the conflicts of real applies after random edits, and prints commands that end them", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "admin", "", strings.ReplaceAll(widgets, "\t", " "))).To(Succeed())
 		Eventually(ctx, func() string { return kubectl(ctx, "", "get", "--raw=/openapi/v3").stdout }).Should(ContainSubstring("example.com/v1"))
 		allowReading(ctx)
@@ -165,7 +165,7 @@ var _ = Describe("conflicts --filename", func() {
 		}
 	})
 
-	It("reports that kubectl conflicts on defaults, Flux overwrites, and an autoscaler should keep its count", func(ctx SpecContext) {
+	It("adapts its report to the field manager: kubectl, Flux or an autoscaler", func(ctx SpecContext) {
 		deployment := func(spec string) string {
 			return "---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {" + spec +
 				"selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a}}, spec: {containers: [{name: app, image: a}]}}}}"

@@ -112,7 +112,7 @@ func expectRelease(ctx context.Context, name string) {
 }
 
 var _ = Describe("The import command", func() {
-	DescribeTable("adopts live objects without a change, and the next release and field removals roll out", withControllers, func(ctx SpecContext, args ...string) {
+	DescribeTable("adopts live objects without changing them, and later spec changes roll out", withControllers, func(ctx SpecContext, args ...string) {
 		args = append(args, "--filename=-", "--namespace="+namespace)
 		Expect(kubectl(ctx, shop, args...).code).To(BeZero())
 		awaitTwoReplicas(ctx)
@@ -185,10 +185,10 @@ var _ = Describe("The import command", func() {
 	},
 		Entry("that has taken the count from another manager", "  replicas: 2\n", "deployment/web"),
 		Entry("that was the first to set a count", "", "deployment/web"),
-		Entry("that is not in the imported file", "  replicas: 2\n", "--filename=-"),
+		Entry("that exists in the cluster but not in the imported file", "  replicas: 2\n", "--filename=-"),
 	)
 
-	It("leaves controllers' annotations and variables with their owners", func(ctx SpecContext) {
+	It("leaves the annotations and variables that controllers added under those controllers' ownership", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		Expect(kubectl(ctx, "", "set", "env", "deployment/web", "--containers=server", "LEVEL=debug", "--namespace="+namespace).code).To(BeZero())
 		restart := func(when string) {
@@ -237,7 +237,7 @@ var _ = Describe("The import command", func() {
 		Expect(r.stdout).To(And(ContainSubstring("clusterIP: None"), Not(ContainSubstring("ipFamil")), Not(ContainSubstring("sessionAffinity"))))
 	})
 
-	It("creates the Application as --field-manager, so that this manager can later change and remove fields", func(ctx SpecContext) {
+	It("creates the Application under the --field-manager name, so that this manager can later change and remove fields", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", "--field-manager="+toolManager)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
@@ -264,7 +264,7 @@ var _ = Describe("The import command", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
-	It("prints the remaining step if a policy denies the takeover, for a user who may not read Applications", func(ctx SpecContext) {
+	It("prints the command to finish the adoption if an admission policy denies the ownership change", func(ctx SpecContext) {
 		allow(ctx, "creator",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"create", "patch"}},
 			rbacv1.PolicyRule{APIGroups: []string{"", "apps", "autoscaling"}, Resources: []string{"*"}, Verbs: []string{rbacv1.VerbAll}},
@@ -301,7 +301,7 @@ var _ = Describe("The import command", func() {
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
-	It("adopts the objects of kubectl create and expose, with their own owner label, and can remove the load balancer", func(ctx SpecContext) {
+	It("adopts the objects of kubectl create and kubectl expose, and keeps their existing owner label", func(ctx SpecContext) {
 		createDeployment(ctx, "web")
 		mustKubectl(ctx, "label", "deployment/web", "owner=payments")
 		mustKubectl(ctx, "expose", "deployment/web", "--port=80", "--type=LoadBalancer")
@@ -341,7 +341,7 @@ var _ = Describe("The import command", func() {
 		Entry("with a server-side apply", "--server-side"),
 	)
 
-	It("adopts a namespace after one confirmation, and names the Deployments that it cannot import", func(ctx SpecContext) {
+	It("adopts all Deployments of a namespace after one confirmation, and names those that it cannot import", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'registry.example/web:1'}")
 		for _, name := range []string{"2048-game", "a", "b"} {
 			createDeployment(ctx, name)
@@ -361,7 +361,7 @@ var _ = Describe("The import command", func() {
 		expectRelease(ctx, "b")
 	})
 
-	It("prints the remaining step if no operator runs, and that step keeps the spec", func(ctx SpecContext) {
+	It("prints the command to finish the adoption if no operator runs, and that command keeps the spec", func(ctx SpecContext) {
 		createDeployment(ctx, "a")
 		createDeployment(ctx, "web")
 		Expect(env.StopOperator()).To(Succeed())

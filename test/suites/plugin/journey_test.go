@@ -121,7 +121,7 @@ func followStatus(ctx context.Context, choice string) {
 
 // Every pair of values for creator, intervention, policy, choice and kind of apply occurs. The audit check after each
 // spec verifies that no write is forced.
-var _ = Describe("After an adoption and a manual change, the printed commands let every release roll out:", func() {
+var _ = Describe("After an adoption and a manual change, the commands printed by the status command unblock later rollouts:", func() {
 	for c, creator := range creators {
 		for i, intervention := range interventions {
 			policy := []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield}[(c+i)%2]
@@ -151,8 +151,8 @@ var _ = Describe("After an adoption and a manual change, the printed commands le
 				}
 				j.release(ctx, func(spec *v1alpha1.ApplicationSpec) { spec.Env, spec.ReadinessProbe = nil, nil })
 			}
-			name := fmt.Sprintf("created by %s, %s, policy %s, reply %s, released by %s", creator.name,
-				intervention.name, policy, choice, strings.Join(apply, " "))
+			name := fmt.Sprintf("created by %s, changed by %s, conflictPolicy %s, reply %s to the resolve command, updated by kubectl %s",
+				creator.name, intervention.name, policy, choice, strings.Join(apply, " "))
 			if intervention.name == "an undo" {
 				It(name, withControllers, run)
 			} else {

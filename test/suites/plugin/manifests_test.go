@@ -67,7 +67,7 @@ func countApplies(mark cluster.Mark) map[string]int {
 	return counts
 }
 
-var _ = Describe("An import of typical manifests", withControllers, func() {
+var _ = Describe("Importing typical manifests", withControllers, func() {
 	It("adopts each workload unchanged with one apply, and rolls out once for a new image", func(ctx SpecContext) {
 		// The unit tests of import cover all manifests. This subset differs most in run-time behaviour.
 		chosen := []string{"blog", "database", "edge", "mesh", "node-agent", "queue", "two-ports", "worker"}

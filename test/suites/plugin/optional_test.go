@@ -13,14 +13,14 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("The optional children and a named Service", withControllers, func() {
+var _ = Describe("The optional children and a Service with a custom name", withControllers, func() {
 	const rest = "port: 80, expose: ClusterIP, serviceName: front, "
 	apply := func(ctx context.Context, manifest string) {
 		GinkgoHelper()
 		mustKubectl(ctx, "apply", "--filename="+writeFile(manifest))
 	}
 
-	It("are shown by the reports, and keep and take end their conflicts", func(ctx SpecContext) {
+	It("appear in the plugin's reports, and the keep and take commands end their conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", `+rest+`autoscaling: {minReplicas: 2, maxReplicas: 4}, disruptionBudget: {}}`)
 		succeeds(ctx, "wait", "web")
 		Expect(succeeds(ctx, "tree", "web")).To(And(ContainSubstring("Service/front"),
@@ -51,7 +51,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 			ContainSubstring("service/front in namespace " + namespace + " would be deleted"))
 	})
 
-	It("appear on the HTML page that owners builds from a file", func(ctx SpecContext) {
+	It("appear on the HTML page that the owners command builds from a file", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", `+rest+`disruptionBudget: {}}`)
 		mustKubectl(ctx, "patch", "service/front", `--patch={"spec": {"type": "NodePort"}}`)
 		awaitConflicts(ctx)
@@ -66,7 +66,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(page).NotTo(ContainSubstring("not readable"), "the Application has no autoscaler and no route")
 	})
 
-	It("are watched by conflicts --watch, even if they are added later and the operator is down", func(ctx SpecContext) {
+	It("are watched by kubectl application conflicts --watch, even if they are added while the operator is down", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1"}`)
 		command, err := env.KubectlCommand(ctx, "application", "conflicts", "web", "--watch", "--output=table", "--namespace="+namespace)
 		Expect(err).NotTo(HaveOccurred())
@@ -87,7 +87,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 
-	It("are adopted by an import, and then follow changes of the spec", func(ctx SpecContext) {
+	It("are adopted by the import command, and then follow changes of the spec", func(ctx SpecContext) {
 		mustKubectl(ctx, "create", "deployment", "web", "--image=a:1", "--port=80")
 		mustKubectl(ctx, "expose", "deployment/web", "--name=front")
 		apply(ctx, `{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {maxReplicas: 4, targetCPUUtilizationPercentage: 60,

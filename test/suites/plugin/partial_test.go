@@ -71,7 +71,7 @@ func ownersIn(ctx context.Context, object, field string) []string {
 }
 
 var _ = Describe("A field of spec.deployment or spec.service", func() {
-	DescribeTable("can conflict, and each printed resolution ends the conflict:", func(ctx SpecContext, d partialConflict, description, outcome string) {
+	DescribeTable("can conflict, and a printed command ends the conflict by", func(ctx SpecContext, d partialConflict, description, outcome string) {
 		d.setUp(ctx, partialSpec)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(HaveLen(1))
@@ -115,7 +115,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(portsOf(ctx)).To(Equal("app 8080 TCP, dns 53 TCP, dns-udp 53 UDP"))
 	})
 
-	DescribeTable("conflicts with a mutually exclusive field, and each printed resolution ends the conflict:", func(ctx SpecContext, description, strategy string) {
+	DescribeTable("conflicts with a mutually exclusive field, and each printed command ends the conflict:", func(ctx SpecContext, description, strategy string) {
 		const spec = `{image: "registry.example/web:ours"%}`
 		givenSynced(ctx, strings.Replace(spec, "%", "", 1))
 		Expect(env.ApplyYAML(ctx, "tuner", namespace,
@@ -138,7 +138,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Entry("removing the type from the spec keeps RollingUpdate", "Remove the field from the spec", "RollingUpdate"),
 	)
 
-	DescribeTable("replaces another manager's incompatible field after the printed take:", func(ctx SpecContext, object, config, spec string) {
+	DescribeTable("replaces another manager's incompatible field after the printed take command is run:", func(ctx SpecContext, object, config, spec string) {
 		givenSynced(ctx, `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`)
 		Expect(env.ApplyYAML(ctx, "rival", namespace, config)).To(Succeed())
 		applySpec(ctx, spec)
@@ -160,7 +160,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 			`{image: "registry.example/web:ours", port: 8080, expose: ClusterIP, service: {spec: {ports: [{port: 7070, name: extra}]}}}`),
 	)
 
-	It("works with render, owners, diff and give, like a short field", func(ctx SpecContext) {
+	It("works with the render, owners, diff and give commands, as a top-level spec field does", func(ctx SpecContext) {
 		rendered := pluginWithInput(ctx, manifest(partialSpec), "render", "--filename=-")
 		Expect(rendered.code).To(BeZero(), rendered.stderr)
 		Expect(rendered.stdout).To(And(ContainSubstring("registry.example/proxy:ours"), ContainSubstring("sessionAffinity: ClientIP")))
@@ -190,7 +190,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 			ContainElement(HaveField("Env", ContainElement(HaveField("Value", "our-secret")))))
 	})
 
-	It("is reported by conflicts, diff and take if its name is misspelt", func(ctx SpecContext) {
+	It("is reported by the conflicts, diff and take commands if its name is misspelt", func(ctx SpecContext) {
 		applySpec(ctx, `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {contianers: []}}}}}`)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		r := plugin(ctx, "conflicts")

@@ -58,8 +58,8 @@ func (r rejectedSpec) byUpdate() rejectedSpec {
 	return r
 }
 
-var _ = Describe("A conflict that shows only when the API server rejects the apply as invalid", func() {
-	DescribeTable("is reported, and take ends it without removing the owner's other claims:", func(ctx SpecContext, r rejectedSpec, choice string) {
+var _ = Describe("A conflict that appears only as a validation error of the API server", func() {
+	DescribeTable("is ended by the take command, which leaves the other manager's remaining fields alone:", func(ctx SpecContext, r rejectedSpec, choice string) {
 		r.setUp(ctx)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(ConsistOf(HaveField("Field", r.conflict)))
@@ -83,7 +83,7 @@ var _ = Describe("A conflict that shows only when the API server rejects the app
 		Entry("a limit below the request, with --manager", limitBelowRequest, "--manager=other"),
 		Entry("a limit below the request from an Update manager, with --all", limitBelowRequest.byUpdate(), "--all"),
 		Entry("a limit below the request from an Update manager, with --field", limitBelowRequest.byUpdate(), "--field="+limitBelowRequest.conflict),
-		Entry("a mount of a volume that leaves the spec", rejectedSpec{
+		Entry("a mount of a volume that is removed from the spec", rejectedSpec{
 			before:   "deployment: {spec: {template: {spec: {volumes: [{name: data, emptyDir: {}}]}}}}",
 			theirs:   `{template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar, volumeMounts: [{name: data, mountPath: /data}]}]}}}`,
 			conflict: `.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].name`,
@@ -92,7 +92,7 @@ var _ = Describe("A conflict that shows only when the API server rejects the app
 				`.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].mountPath`,
 			},
 		}, "--all"),
-		Entry("a limit of a container that leaves the spec", rejectedSpec{
+		Entry("a limit of a container that is removed from the spec", rejectedSpec{
 			before:     "deployment: {spec: {template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar}]}}}}",
 			theirs:     `{template: {spec: {containers: [{name: sidecar, resources: {limits: {memory: 64Mi}}}]}}}`,
 			conflict:   `.spec.template.spec.containers[name="sidecar"].resources.limits.memory`,
@@ -112,7 +112,7 @@ var _ = Describe("A conflict that shows only when the API server rejects the app
 		}, "--all"),
 	)
 
-	DescribeTable("is ended by keep, which removes the spec's request that exceeds the live limit:", func(ctx SpecContext, args ...string) {
+	DescribeTable("is ended by the keep command, which removes a resource request above the live limit from the spec:", func(ctx SpecContext, args ...string) {
 		limitBelowRequest.setUp(ctx)
 		succeeds(ctx, append([]string{"keep", "web", "--yes"}, args...)...)
 		Expect(theApplication(ctx).Spec.Resources).To(Or(BeNil(), HaveField("Requests", BeEmpty())))
@@ -123,7 +123,7 @@ var _ = Describe("A conflict that shows only when the API server rejects the app
 		Entry("with --field", "--field="+limitBelowRequest.conflict),
 	)
 
-	It("is reported under Yield too, and take ends it", func(ctx SpecContext) {
+	It("is reported under Yield too, and the take command ends it", func(ctx SpecContext) {
 		yielding := limitBelowRequest
 		yielding.after += ", conflictPolicy: Yield"
 		yielding.setUp(ctx)

@@ -62,10 +62,10 @@ func managersOf(object client.Object) (names []string) {
 	return names
 }
 
-var _ = Describe("The release after a hotfix", func() {
+var _ = Describe("After a manual hotfix of the Deployment, the next spec change", func() {
 	BeforeEach(func(ctx SpecContext) { givenSynced(ctx, `{image: "a:1"}`) })
 
-	It("rolls out after keep, which never restores the old image", func(ctx SpecContext) {
+	It("rolls out once the keep command has copied the hotfix into the spec", func(ctx SpecContext) {
 		hotfix(ctx)
 		generation := theDeployment(ctx).Generation
 		Expect(commandsIn(succeeds(ctx, "keep", "web", "--all", "--yes"))).To(BeEmpty())
@@ -74,7 +74,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("is reported as blocked if the hotfix was copied into the spec by hand, and the printed command unblocks it", func(ctx SpecContext) {
+	It("is blocked if the hotfix was copied into the spec by hand, until the printed command is run", func(ctx SpecContext) {
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:2"}`)
 		Expect(syncedMessage(ctx)).To(And(
@@ -87,7 +87,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("removes a variable and a probe that a hotfix had added", func(ctx SpecContext) {
+	It("can remove a variable and a probe that the hotfix added", func(ctx SpecContext) {
 		edit(ctx, "kubectl-edit", theDeployment(ctx),
 			`{spec: {template: {spec: {containers: [{name: app, env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}]}}}}`)
 		givenSynced(ctx, `{image: "a:1", env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}`)
@@ -96,7 +96,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Expect(theContainer(ctx)).To(And(HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
-	It("is reported as yielded under Yield, and rolls out after the printed command", func(ctx SpecContext) {
+	It("is reported as yielded under Yield, and rolls out after the printed command is run", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", conflictPolicy: Yield}`)
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:3", conflictPolicy: Yield}`)
@@ -105,7 +105,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 	})
 
-	DescribeTable("waits until Git has the kept value if the Application is tracked by", func(ctx SpecContext, mark string) {
+	DescribeTable("waits until Git has the hotfix's value if the Application is tracked by", func(ctx SpecContext, mark string) {
 		Expect(env.RestartOperator(ctx, "--one-time-field-managers=kubectl-set")).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
 		Expect(env.MergeYAML(ctx, "gitops", theApplication(ctx), mark)).To(Succeed())
@@ -129,7 +129,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Entry("Flux", `{metadata: {labels: {kustomize.toolkit.fluxcd.io/name: shop}}}`),
 	)
 
-	It("rolls out after the step that keep prints if the user cannot patch the Deployment", func(ctx SpecContext) {
+	It("rolls out after the follow-up step printed by the keep command if the user cannot patch the Deployment", func(ctx SpecContext) {
 		hotfix(ctx)
 		allow(ctx, "author",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "patch"}},
@@ -142,7 +142,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("rolls out after the step that keep prints if no operator runs", func(ctx SpecContext) {
+	It("rolls out after the follow-up step printed by the keep command if no operator runs", func(ctx SpecContext) {
 		hotfix(ctx)
 		Expect(env.StopOperator()).To(Succeed())
 		r := plugin(ctx, "keep", "web", "--all", "--yes")
@@ -154,7 +154,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("rolls out after resolve, which prints a single, correct summary", func(ctx SpecContext) {
+	It("rolls out once the resolve command has ended the conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
 		kubectlInNamespace(ctx, "", "scale", "deployment/web", "--replicas=4")
 		hotfix(ctx)
@@ -188,7 +188,7 @@ var _ = Describe("The release after a hotfix", func() {
 })
 
 var _ = Describe("The fields that kubectl rollout undo restores", withControllers, func() {
-	DescribeTable("are removed by one command, which is printed by", func(ctx SpecContext, printer, first string) {
+	DescribeTable("are removed by a single command that is printed by", func(ctx SpecContext, printer, first string) {
 		givenSynced(ctx, first)
 		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
 		givenSynced(ctx, `{image: "a:2"}`)
@@ -206,29 +206,30 @@ var _ = Describe("The fields that kubectl rollout undo restores", withController
 		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
 		Eventually(ctx, func(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }).Should(ContainSubstring("nothing to do"))
 	},
-		Entry("status", "status", `{image: "a:1", env: [{name: OLD, value: "1"}]}`),
-		Entry("take", "take", `{image: "a:1", env: [{name: OLD, value: "1"}], args: [--old], readinessProbe: {httpGet: {port: 80}}}`),
+		Entry("the status command", "status", `{image: "a:1", env: [{name: OLD, value: "1"}]}`),
+		Entry("the take command", "take", `{image: "a:1", env: [{name: OLD, value: "1"}], args: [--old], readinessProbe: {httpGet: {port: 80}}}`),
 	)
 })
 
 var _ = Describe("A controller that keeps rewriting a field", func() {
-	DescribeTable("stops blocking releases after the printed command sets conflictPolicy to Yield:", func(ctx SpecContext, write func(ctx context.Context, round int)) {
-		const rest = "port: 80, expose: ClusterIP, replicas: 2"
-		givenSynced(ctx, `{image: "a:1", `+rest+`}`)
-		write(ctx, 0)
-		awaitConflicts(ctx)
-		Expect(syncedMessage(ctx)).To(ContainSubstring("if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"))
-		Expect(succeeds(ctx, "keep", "web", "--all", "--yes")).To(ContainSubstring(`"conflictPolicy":"Yield"`))
-		write(ctx, 1)
-		awaitConflicts(ctx)
-		Expect(syncedMessage(ctx)).NotTo(ContainSubstring("remove it from spec.service"))
-		Expect(commandsIn(plugin(ctx, "conflicts", "web").stdout)).To(ContainElement(Satisfy(func(command string) bool {
-			return strings.Contains(command, "Yield") && paste(ctx, command).code == 0
-		})))
-		write(ctx, 2)
-		givenSynced(ctx, `{image: "a:3", `+rest+`}`)
-		Expect(theContainer(ctx).Image).To(Equal("a:3"))
-	},
+	DescribeTable("stops blocking rollouts once the printed command has set conflictPolicy to Yield, if the field is",
+		func(ctx SpecContext, write func(ctx context.Context, round int)) {
+			const rest = "port: 80, expose: ClusterIP, replicas: 2"
+			givenSynced(ctx, `{image: "a:1", `+rest+`}`)
+			write(ctx, 0)
+			awaitConflicts(ctx)
+			Expect(syncedMessage(ctx)).To(ContainSubstring("if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"))
+			Expect(succeeds(ctx, "keep", "web", "--all", "--yes")).To(ContainSubstring(`"conflictPolicy":"Yield"`))
+			write(ctx, 1)
+			awaitConflicts(ctx)
+			Expect(syncedMessage(ctx)).NotTo(ContainSubstring("remove it from spec.service"))
+			Expect(commandsIn(plugin(ctx, "conflicts", "web").stdout)).To(ContainElement(Satisfy(func(command string) bool {
+				return strings.Contains(command, "Yield") && paste(ctx, command).code == 0
+			})))
+			write(ctx, 2)
+			givenSynced(ctx, `{image: "a:3", `+rest+`}`)
+			Expect(theContainer(ctx).Image).To(Equal("a:3"))
+		},
 		Entry("the Service's selector", func(ctx context.Context, round int) {
 			Expect(env.MergeYAML(ctx, "rollouts", theService(ctx), fmt.Sprintf("{spec: {selector: {hash: h%d}}}", round))).To(Succeed())
 		}),
@@ -239,7 +240,7 @@ var _ = Describe("A controller that keeps rewriting a field", func() {
 })
 
 var _ = Describe("An autoscaler that competes with spec.replicas", func() {
-	It("is reported by status before it scales, and by the operator afterwards", func(ctx SpecContext) {
+	It("is reported by the status command before it scales, and by the operator afterwards", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
 		kubectlInNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
 		Expect(succeeds(ctx, "status", "web")).To(ContainSubstring("HorizontalPodAutoscaler scaler and the spec both set the replicas"))
@@ -255,7 +256,7 @@ var _ = Describe("An autoscaler that competes with spec.replicas", func() {
 })
 
 var _ = Describe("The take command for many Applications", func() {
-	It("asks once, continues after a failure, and finds only the remaining work when it is repeated", func(ctx SpecContext) {
+	It("asks for confirmation once, continues after a failure, and skips finished Applications when it is run again", func(ctx SpecContext) {
 		apply := func(name, image string) {
 			Expect(env.ApplyYAML(ctx, "author", namespace,
 				strings.Replace(manifest(`{image: "`+image+`"}`), "name: web", "name: "+name, 1))).To(Succeed())

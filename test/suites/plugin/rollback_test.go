@@ -35,7 +35,7 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 		serverSide = "--server-side"
 	)
 
-	DescribeTable("restores the previous revision, and the next apply undoes it", func(ctx SpecContext, before, after string) {
+	DescribeTable("restores the previous revision until the manifest is applied again,", func(ctx SpecContext, before, after string) {
 		apply := func(mode, spec string) {
 			GinkgoHelper()
 			r := kubectl(ctx, manifest(spec), "apply", mode, "--filename=-")
@@ -66,7 +66,7 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 		Entry("with a client-side apply after server-side applies", serverSide, clientSide),
 	)
 
-	It("returns to a hotfix that has blocked the release, and the next release rolls out", func(ctx SpecContext) {
+	It("restores a manual hotfix that blocked a rollout, and the next spec change rolls out", func(ctx SpecContext) {
 		releaseRevision(ctx, "{image: 'a:1'}")
 		hotfix(ctx)
 		applySpec(ctx, "{image: 'a:broken'}")
@@ -104,7 +104,7 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:4"))
 	})
 
-	It("skips fields of other managers, drops a shared one-time claim, and does not block the next release", func(ctx SpecContext) {
+	It("skips fields that other managers own, and removes the shared ownership left by kubectl set", func(ctx SpecContext) {
 		releaseRevision(ctx, "{image: 'a:1'}")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")
 		awaitConflicts(ctx)

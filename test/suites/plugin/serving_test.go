@@ -15,7 +15,7 @@ import (
 
 func statusText(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }
 
-var _ = Describe("When an Application does not serve, the status command", withControllers, func() {
+var _ = Describe("When an Application serves no traffic, the status command", withControllers, func() {
 	It("shows the scheduler's message for an unschedulable pod", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
 		Eventually(ctx, statusText).Should(And(ContainSubstring("1 pod Unschedulable"), ContainSubstring("Insufficient cpu")))
@@ -36,7 +36,7 @@ var _ = Describe("When an Application does not serve, the status command", withC
 		Eventually(ctx, statusText).Should(And(ContainSubstring("ContainerCreating"), ContainSubstring(`FailedMount: secret "keys" not found`)))
 	})
 
-	It("shows a pending load balancer, which also blocks wait without --allow-unreachable", func(ctx SpecContext) {
+	It("shows a pending load balancer, which also blocks the wait command unless --allow-unreachable is set", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: a, port: 80, expose: LoadBalancer}`)
 		succeeds(ctx, "wait", "web", "--allow-unreachable")
 		Expect(plugin(ctx, "wait", "web", "--timeout=0").code).To(Equal(1))
@@ -63,7 +63,7 @@ var _ = Describe("When an Application does not serve, the status command", withC
 })
 
 var _ = Describe("A restore from a backup while the operator runs", withControllers, func() {
-	DescribeTable("keeps all pods, and one adopt command lets the next release roll out", func(ctx SpecContext, keepsManagedFields bool) {
+	DescribeTable("keeps all pods, and the next spec change rolls out after one printed adoption command", func(ctx SpecContext, keepsManagedFields bool) {
 		const rest = "port: 80, expose: ClusterIP"
 		givenSynced(ctx, `{image: "a:1", `+rest+`}`)
 		scale(ctx, "kubectl", 5)

@@ -76,10 +76,10 @@ var kindsOfConflict = map[string]kindOfConflict{
 	},
 }
 
-var _ = Describe("The command that conflicts prints", func() {
+var _ = Describe("A resolution printed by kubectl application conflicts", func() {
 	for name, kind := range kindsOfConflict {
 		for _, verb := range []string{"keep", "take"} {
-			It("ends a conflict on "+name+" with "+verb, func(ctx SpecContext) {
+			It("ends a conflict on "+name+" with the "+verb+" command", func(ctx SpecContext) {
 				givenSynced(ctx, kind.spec)
 				kind.provoke(ctx)
 				if kind.nextSpec != "" {
@@ -125,7 +125,7 @@ func provokeSevenConflicts(ctx context.Context) {
 var _ = Describe("Seven conflicts with two managers", func() {
 	BeforeEach(func(ctx SpecContext) { provokeSevenConflicts(ctx) })
 
-	DescribeTable("are resolved by the single command that status prints:", func(ctx SpecContext, input string, image string, replicas int) {
+	DescribeTable("are resolved by the single command printed by kubectl application status:", func(ctx SpecContext, input string, image string, replicas int) {
 		shown := plugin(ctx, "status", "web")
 		Expect(shown.code).To(Equal(1))
 		Expect(strings.Count(shown.stdout, "\n")).To(BeNumerically("<", 40))
@@ -147,7 +147,7 @@ var _ = Describe("Seven conflicts with two managers", func() {
 		Entry("keeping one field and taking the rest", "k\nnonsense\nT\n", "registry.example/web:ours", 3),
 	)
 
-	It("are unchanged by dry runs, and are resolved by take --manager and keep --all", func(ctx SpecContext) {
+	It("are unchanged by dry runs, and are resolved by the commands take --manager and keep --all", func(ctx SpecContext) {
 		shown := plugin(ctx, "conflicts", "web").stdout
 		Expect(strings.Count(shown, "\n")).To(BeNumerically("<", 30))
 		Expect(commandsIn(shown)).To(HaveLen(4))
@@ -172,7 +172,7 @@ var _ = Describe("Seven conflicts with two managers", func() {
 })
 
 var _ = Describe("An autoscaler", func() {
-	It("scales without a new conflict after keep has ended the first", func(ctx SpecContext) {
+	It("scales without a new conflict after the keep command has ended the first conflict", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		scale(ctx, "kube-controller-manager", 5)
 		awaitConflicts(ctx)
@@ -210,7 +210,7 @@ var _ = Describe("A user who may not read Services", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
-	It("sees the Deployment's owners, and then an error, if the Application has a Service", func(ctx SpecContext) {
+	It("sees the Deployment's field owners, and then an error, if the Application has a Service", func(ctx SpecContext) {
 		givenSynced(ctx, exposed)
 		allow(ctx, "half",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
@@ -226,8 +226,8 @@ var _ = Describe("A user who may not read Services", func() {
 	})
 })
 
-var _ = Describe("The applier of an Application", func() {
-	It("can change a kept field without a conflict", func(ctx SpecContext) {
+var _ = Describe("The manager that applies an Application", func() {
+	It("can change a field without a conflict after the keep command wrote that field", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:ours"}`)
 		Expect(kubectl(ctx, "", "set", "image", "deployment/web", "app=registry.example/web:theirs", "--namespace="+namespace).code).To(BeZero())
 		awaitConflicts(ctx)
@@ -236,7 +236,7 @@ var _ = Describe("The applier of an Application", func() {
 		applySpec(ctx, `{image: "registry.example/web:newer"}`)
 	})
 
-	It("can change a kept field after an interrupted keep is repeated", func(ctx SpecContext) {
+	It("can change a field after an interrupted keep command is run again", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:ours"}`)
 		cutOff := client.RawPatch(apitypes.MergePatchType, []byte(`{"spec": {"image": "registry.example/web:theirs"}}`))
 		Expect(env.Client.Patch(ctx, theApplication(ctx), cutOff, client.FieldOwner("kubectl-application"))).To(Succeed())
@@ -245,7 +245,7 @@ var _ = Describe("The applier of an Application", func() {
 		applySpec(ctx, `{image: "registry.example/web:newer"}`)
 	})
 
-	It("can replace a kept valueFrom with its own value", func(ctx SpecContext) {
+	It("can replace a valueFrom that the keep command wrote with a plain value", func(ctx SpecContext) {
 		givenSynced(ctx, sourceForValue.spec)
 		sourceForValue.provoke(ctx)
 		awaitConflicts(ctx)
@@ -257,7 +257,7 @@ var _ = Describe("The applier of an Application", func() {
 })
 
 var _ = Describe("A Deployment that kubectl apply created", func() {
-	It("is adopted and updated to the spec by two commands that status prints", func(ctx SpecContext) {
+	It("is adopted and updated to the spec by two commands printed by kubectl application status", func(ctx SpecContext) {
 		Expect(env.CreateYAML(ctx, "kubectl-client-side-apply", namespace, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: %s}, spec: {
  replicas: 3, selector: {matchLabels: {app: web, owner: application-operator}},
  template: {metadata: {labels: {app: web, owner: application-operator}}, spec: {containers: [{name: app, image: "registry.example/web:old", env: [{name: MODE, value: old}]}]}}}}`, namespace))).To(Succeed())
@@ -278,7 +278,7 @@ var _ = Describe("A Deployment that kubectl apply created", func() {
 })
 
 var _ = Describe("A field that a mutating webhook changes on each write", func() {
-	It("is not shown as a difference by diff, which explains why", func(ctx SpecContext) {
+	It("is not shown as a difference by the diff command, which explains why", func(ctx SpecContext) {
 		webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 			response := &admissionv1.AdmissionResponse{Allowed: true}
 			if request.Kind.Kind == "Deployment" {

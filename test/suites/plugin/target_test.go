@@ -33,7 +33,7 @@ var _ = DescribeTable("A printed command targets the cluster that the flags sele
 	Expect(printed).NotTo(BeEmpty())
 	Expect(pasteWithInput(ctx, printed[0], "T\n").code).To(BeZero())
 },
-	Entry("status", "status", "web"),
-	Entry("export", "export", "web"),
-	Entry("uninstall", withControllers, "uninstall"),
+	Entry("the status command", "status", "web"),
+	Entry("the export command", "export", "web"),
+	Entry("the uninstall command", withControllers, "uninstall"),
 )

@@ -45,7 +45,7 @@ var _ = Describe("The take command", func() {
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 	})
 
-	It("removes only the other managers' claims on the named field, and records an Event", func(ctx SpecContext) {
+	It("removes only the other managers' ownership of the named field, and records an Event", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		// Both managers apply the same image, and also a pull policy, which they must keep.
 		for _, manager := range []string{"gitops", "helm"} {
@@ -89,7 +89,7 @@ var _ = Describe("The take command", func() {
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
-	It("removes the other claim on a shared field, so that the next change of the spec does not conflict", func(ctx SpecContext) {
+	It("removes the other owner of a shared field, so that the next change of the spec does not conflict", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 5", 1))
 		Expect(take(ctx, "--field=.spec.replicas", "--yes").stdout).To(ContainSubstring("value: 5 (stays)"))
@@ -202,7 +202,7 @@ var _ = Describe("The take command", func() {
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 	})
 
-	It("offers conflicting fields for --field, as give offers other managers for --to", func(ctx SpecContext) {
+	It("completes --field with the conflicting fields, as the give command completes --to with other managers", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {app: web}}}`)).To(Succeed())
@@ -257,7 +257,7 @@ var _ = Describe("The give command", func() {
 		Expect(listConflicts(ctx)).To(BeEmpty())
 	})
 
-	It("explains that a required field, such as the image, cannot leave the spec", func(ctx SpecContext) {
+	It("explains that a required field, such as the image, cannot be removed from the spec", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		r := give(ctx, "--field="+imageField, "--to=gitops")
 		Expect(r.code).To(BeZero())
@@ -265,7 +265,7 @@ var _ = Describe("The give command", func() {
 			"apply the same value. Under conflictPolicy Abort, another value causes a conflict"))
 	})
 
-	It("drops the operator's claim at once, and keeps the value, if the field has left a paused spec", func(ctx SpecContext) {
+	It("ends the operator's ownership at once if the field was removed from a paused Application's spec", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		paused := "{paused: true, image: 'registry.example/web:ours', env: [{name: FIRST, value: x}]}"
 		applySpec(ctx, paused)

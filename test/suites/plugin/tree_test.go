@@ -33,7 +33,7 @@ $`))
 		))
 	})
 
-	It("shows all Applications without a name, as does status --watch after each change", func(ctx SpecContext) {
+	It("shows all Applications if no name is given, as does the status command with --watch", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		Expect(succeeds(ctx, "tree")).To(ContainSubstring("\nApplication/web "))
 		command, err := env.KubectlCommand(ctx, "application", "status", "--watch", "--namespace="+namespace)

@@ -17,7 +17,7 @@ var _ = Describe("The uninstall command", func() {
 		Expect(r.stdout).To(MatchRegexp(namespace + ` +web *\n`))
 	})
 
-	It("pins the delete commands that it prints to the current kubeconfig", func(ctx SpecContext) {
+	It("prints delete commands that name the current kubeconfig", func(ctx SpecContext) {
 		applySpec(ctx, "{image: registry.example/web:1}")
 		Expect(strings.Count(plugin(ctx, "uninstall").stdout, "\n  KUBECONFIG="+env.Kubeconfig()+" kubectl delete ")).To(Equal(2))
 		Expect(commandsIn(plugin(ctx, "uninstall", "--kubeconfig="+env.Kubeconfig()).stdout)).To(

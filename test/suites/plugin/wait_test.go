@@ -83,7 +83,7 @@ var _ = Describe("The wait command", withControllers, func() {
 		Expect(plugin(ctx, "wait", "web", "--as=stranger").code).To(Equal(2))
 	})
 
-	It("fails at once on a conflict, a yielded image and a pause, and succeeds after the printed command", func(ctx SpecContext) {
+	It("fails at once on a conflict, a yielded image or a pause, and succeeds after the printed command is run", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'a:1'}")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")
 		applySpec(ctx, "{image: 'a:3'}")

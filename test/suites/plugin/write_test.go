@@ -34,8 +34,8 @@ func restoreManagedFields(ctx context.Context) {
 	}).Should(Succeed())
 }
 
-var _ = Describe("The commands that change ownership", func() {
-	It("fail, and record no Event, if admission restores the old managedFields", func(ctx SpecContext) {
+var _ = Describe("A plugin command that changes ownership", func() {
+	It("fails, and records no Event, if admission restores the old managedFields", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'a:1', replicas: 2}")
 		Expect(env.ApplyYAML(ctx, "helm", namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}")).
 			To(Succeed())
@@ -56,7 +56,7 @@ var _ = Describe("The commands that change ownership", func() {
 		}
 	})
 
-	It("leave the replica count of any autoscaler alone with take --shared", func(ctx SpecContext) {
+	It("leaves an autoscaler's replica count alone when it is run as take --shared", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'a:1', replicas: 2}")
 		scale(ctx, "keda", 4)
 		givenSynced(ctx, "{image: 'a:1', replicas: 4}")
@@ -70,7 +70,7 @@ var _ = Describe("The commands that change ownership", func() {
 		givenSynced(ctx, "{image: 'a:1', replicas: 5}")
 	})
 
-	It("warn and succeed if import --adopt or keep has taken the manager's fields already", func(ctx SpecContext) {
+	It("warns and succeeds if an earlier import or keep command has already taken the manager's fields", func(ctx SpecContext) {
 		expectWarning := func(manager string) {
 			GinkgoHelper()
 			r := plugin(ctx, "take", "web", "--all", "--manager="+manager, "--yes")
