@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("The guard in Deny mode", func() {
+var _ = Describe("The admission guard against manual edits, in Deny mode,", func() {
 	withoutRaceDetector()
 
 	const denied = "belongs in "
@@ -35,7 +35,7 @@ var _ = Describe("The guard in Deny mode", func() {
 		return `{"spec":{"template":{"spec":{"containers":[{"name":"app",` + fields + `}]}}}}`
 	}
 
-	It("admits an operator from any namespace, but not a ServiceAccount that only has its name", func(ctx SpecContext) {
+	It("admits an operator from any namespace, but not another ServiceAccount with the operator's name", func(ctx SpecContext) {
 		shop, accountNamespace := newNamespace(ctx), newNamespace(ctx)
 		account := "system:serviceaccount:" + accountNamespace + ":" + shardAccount
 		bind(ctx, accountNamespace, shop, "ClusterRole", "application-operator")
@@ -68,7 +68,7 @@ var _ = Describe("The guard in Deny mode", func() {
 			MatchError(ContainSubstring(denied + "spec.image of Application web")))
 	})
 
-	It("denies edits of partial-object fields, even along with the owner reference's removal, unless paused", func(ctx SpecContext) {
+	It("denies edits of fields that spec.deployment or spec.service sets, unless the Application is paused", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		start(ctx, "guarded", "--watch-namespaces="+namespace)
 		spec := func(rest string) string {

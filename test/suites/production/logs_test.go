@@ -25,7 +25,7 @@ var _ = Describe("The operator's log", func() {
 		Expect(read(process.Log())).To(MatchRegexp(`deprecated flag.*--trusted-operator-namespaces.*--watch-namespaces`))
 	})
 
-	It("has one structured line for each outcome, no lines at rest, and no values of variables", func(ctx SpecContext) {
+	It("has one structured line for each outcome, no lines while idle, and no values of variables", func(ctx SpecContext) {
 		const replicas = `[Deployment .spec.replicas: "kubectl" (Update, subresource scale)]`
 		namespace := newNamespace(ctx)
 		process := start(ctx, "log", "--zap-encoder=json", "--watch-namespaces="+namespace)

@@ -119,7 +119,7 @@ var _ = Describe("The warning webhook", func() {
 	})
 })
 
-var _ = Describe("The guard", func() {
+var _ = Describe("The admission guard against manual edits", func() {
 	withoutRaceDetector()
 	var namespace string
 
@@ -136,7 +136,7 @@ var _ = Describe("The guard", func() {
 	}
 	const instead = " of Application web: make it there, with kubectl edit applications.application.mycompany.io/web --namespace "
 
-	It("warns only about manual edits of fields that an Application sets", func(ctx SpecContext) {
+	It("warns only about edits of fields that an Application sets", func(ctx SpecContext) {
 		installGuard(ctx, "guard", namespace)
 		image := func(version string) string {
 			return inNamespace(ctx, "set", "image", "deployment/web", "app=registry.example/web:"+version)
@@ -172,7 +172,7 @@ var _ = Describe("The guard", func() {
 		Expect(ptr.Deref(typeChecked().Status.TypeChecking, admissionregistrationv1.TypeChecking{}).ExpressionWarnings).To(BeEmpty())
 	})
 
-	It("denies such an edit in Deny mode, but admits the operator, controllers, and scale and status writes", func(ctx SpecContext) {
+	It("denies manual edits in Deny mode, but admits the operator, controllers, and scale and status writes", func(ctx SpecContext) {
 		installGuard(ctx, "guard-deny", namespace)
 		edit := func() error {
 			_, err := env.Kubectl(ctx, "set", "image", "deployment/web", "app=registry.example/web:2", "--namespace", namespace, "--dry-run=server")
