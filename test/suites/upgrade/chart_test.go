@@ -36,7 +36,7 @@ var _ = Describe("The chart", func() {
 		})
 	}
 
-	It("lets null remove a default of the first released chart", func(ctx SpecContext) {
+	It("lets a null value remove a default that the first released chart had", func(ctx SpecContext) {
 		Expect(buildHelm(ctx).template(ctx, chart, "--set=resources=null,nodeSelector=null")).
 			NotTo(Or(ContainSubstring("memory: 256Mi"), ContainSubstring("kubernetes.io/os: linux")))
 	})

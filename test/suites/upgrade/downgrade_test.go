@@ -24,8 +24,8 @@ import (
 // lack the Git history to build that binary, so by default the test simulates its requests.
 const envOlderOperator = "OLDER_OPERATOR"
 
-var _ = Describe("After a downgrade to an operator without optional children", func() {
-	It("the upgrade page's command keeps all children of an Orphan Application, which a plain deletion loses", func(ctx SpecContext) {
+var _ = Describe("After a downgrade to an operator without optional children,", func() {
+	It("the documented deletion command keeps all children of an Application with deletionPolicy Orphan", func(ctx SpecContext) {
 		start(ctx, harness.Options{Controllers: true})
 		Expect(env.StartOperator(ctx)).To(Succeed())
 		documented, plain := newTerminal(ctx, nil), newTerminal(ctx, nil)

@@ -70,7 +70,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Expect(err).NotTo(HaveOccurred())
 	})
 
-	It("has already moved its own managedFields entries to the new version, so applies keep working", func(ctx SpecContext) {
+	It("keeps applying, because it has already moved its managedFields entries to the new version", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "moved", "registry.example/web:1"))).To(Succeed())
 		env.KillOperator() // in case an earlier attempt left one running
 		Expect(env.StartOperator(ctx)).To(Succeed())
@@ -108,7 +108,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Expect(orphan.OwnerReferences).To(BeEmpty())
 	})
 
-	It("names the managers that still use the dropped version in one Event, whose command repairs their entries", func(ctx SpecContext) {
+	It("emits one Event that names the managers still on the dropped version, with a command that repairs their entries", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "forgotten", "registry.example/web:2"))).
 			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")),
 				"if the API server now accepts this apply, remove the workaround")

@@ -24,7 +24,7 @@ const (
 	envOperator = "RECORD_OPERATOR"
 )
 
-var _ = Describe("Recording a release", func() {
+var _ = Describe("Recording a released version for the upgrade tests", func() {
 	It("stores its manifests, its chart values and the objects that its operator wrote", func(ctx SpecContext) {
 		r, deploy := release(os.Getenv(envRelease)), filepath.Join(os.Getenv(envSource), "deploy")
 		if r == "" {

@@ -19,7 +19,7 @@ import (
 
 var _ = Describe("An upgrade", func() {
 	for _, r := range releases() {
-		It("from "+string(r)+" keeps every Application running, and the next release rolls out", func(ctx SpecContext) {
+		It("from "+string(r)+" keeps every Application running, and the next spec change rolls out", func(ctx SpecContext) {
 			before := install(ctx, r)
 			begin := auditMark()
 
