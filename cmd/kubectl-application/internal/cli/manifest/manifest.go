@@ -106,8 +106,8 @@ func parse(name string, in io.Reader) ([]Object, error) {
 		return nil, err
 	}
 	var objects []Object
-	for n, document := range documents {
-		found, err := parseOne(originOf(name, n), document)
+	for n, d := range documents {
+		found, err := parseOne(originOf(name, n), d)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", originOf(name, n), err)
 		}
@@ -116,10 +116,17 @@ func parse(name string, in io.Reader) ([]Object, error) {
 	return objects, nil
 }
 
+// document is one YAML or JSON document of a file.
+type document struct {
+	content []byte
+	// line is the number of its first line in the file.
+	line int
+}
+
 // documentsOf splits a file, and checks the limits of all its documents.
-func documentsOf(name string, content []byte) (documents [][]byte, err error) {
+func documentsOf(name string, content []byte) (documents []document, err error) {
 	reader, budget := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))), maxFile
-	for {
+	for line := 1; ; {
 		next, err := reader.Read()
 		if errors.Is(err, io.EOF) {
 			return documents, nil
@@ -130,7 +137,10 @@ func documentsOf(name string, content []byte) (documents [][]byte, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", originOf(name, len(documents)), err)
 		}
-		documents = append(documents, splitJSON(next)...)
+		for _, part := range splitJSON(next) {
+			documents = append(documents, document{content: part, line: line})
+		}
+		line += bytes.Count(next, []byte("\n")) + 1 // the reader drops the separator
 	}
 }
 
@@ -158,16 +168,19 @@ func splitJSON(documents []byte) [][]byte {
 	}
 }
 
-func parseOne(origin string, document []byte) ([]Object, error) {
-	encoded, duplicateKey, err := toJSON(document)
+func parseOne(origin string, d document) ([]Object, error) {
+	encoded, duplicateKey, err := toJSON(d.content)
 	if isTooDeep(encoded) || err != nil && strings.Contains(err.Error(), "exceeded max depth") {
 		return nil, errTooDeep
 	}
 	if err != nil {
-		return nil, err
+		return nil, explainSyntax(d, err)
 	}
 	if bytes.Equal(bytes.TrimSpace(encoded), []byte("null")) {
 		return nil, nil // the document is empty or has only comments
+	}
+	if !bytes.HasPrefix(bytes.TrimSpace(encoded), []byte("{")) {
+		return nil, errors.New("it is not an object: begin it with apiVersion and kind, or leave the file out")
 	}
 	object := &unstructured.Unstructured{}
 	if err := object.UnmarshalJSON(encoded); runtime.IsMissingKind(err) { // that error quotes the whole document, which may be secret

@@ -18,7 +18,6 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
@@ -72,6 +71,10 @@ const maxProblems, maxProblemLength = 10, 400
 // Validate returns the error with which the API server would reject the creation of an Application.
 func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	object := application.DeepCopy().Object
+	var wrong valueProblems
+	if wrong.find("", s.structural, object); len(wrong) > 0 { // first, because the keys of a misplaced map count as unknown fields
+		return invalid(wrong)
+	}
 	if unknown := s.prune(object); len(unknown) > 0 {
 		return fmt.Errorf("unknown field %q%s", printable.Line(unknown[0], maxProblemLength), s.suggest(unknown[0]))
 	}
@@ -83,16 +86,20 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	}
 	var problems []string
 	for _, fault := range faults {
-		problem := printable.Line(strings.TrimPrefix(fault.Error(), "<nil>: "), maxProblemLength)
-		if fault.Type == field.ErrorTypeTypeInvalid && strings.Contains(fault.Detail, "must be of type string") {
-			problem += ": quote it"
-		}
-		problems = append(problems, problem)
+		problems = append(problems, strings.TrimPrefix(fault.Error(), "<nil>: "))
 	}
 	if slices.Sort(problems); len(problems) == 0 {
 		return nil
 	}
-	return fmt.Errorf("it is invalid: %s", strings.Join(problems[:min(len(problems), maxProblems)], "; "))
+	return invalid(problems)
+}
+
+func invalid(problems []string) error {
+	lines := make([]string, 0, maxProblems)
+	for _, problem := range problems[:min(len(problems), maxProblems)] {
+		lines = append(lines, printable.Line(problem, maxProblemLength))
+	}
+	return fmt.Errorf("it is invalid: %s", strings.Join(lines, "; "))
 }
 
 // suggest returns the hint that ends the error for an unknown field: a similar field name, or advice to update the

@@ -1,0 +1,75 @@
+package manifest
+
+import (
+	"strings"
+	"testing"
+)
+
+func readError(t *testing.T, file string) string {
+	t.Helper()
+	_, err := new(Input).Read(Stdin, strings.NewReader(file), "")
+	if err == nil {
+		t.Fatalf("no error for\n%s", file)
+	}
+	return err.Error()
+}
+
+func withFields(fields string) string {
+	return head + "metadata: {name: web}\nspec: {image: x, " + fields + "}\n"
+}
+
+func TestWrongValueIsExplainedWithTheFormToWrite(t *testing.T) {
+	for fields, want := range map[string]string{
+		"env: {A: secret}":                   `spec.env must be a list, not an object: write env: [{name: "...", value: "..."}]`,
+		"env: [A=secret]":                    `spec.env[0] must be an object, not a string: write {name: "...", value: "..."}`,
+		"env: [{name: A, value: true}]":      "spec.env[0].value must be a string, not a boolean: put the value in quotes",
+		"env: [{name: A, value: 1.5}]":       "spec.env[0].value must be a string, not a number: put the value in quotes",
+		"command: run secret":                `spec.command must be a list, not a string: write command: ["..."]`,
+		"args: [--port, 80]":                 "spec.args[1] must be a string, not a number: put the value in quotes",
+		"envFrom: {secretRef: {name: a}}":    "spec.envFrom must be a list, not an object: write envFrom: [{configMapRef: {...}, ...}]",
+		`port: "80"`:                         "spec.port must be a whole number, not a string: write port: 80, without quotes",
+		"port: [80]":                         "spec.port must be a whole number, not a list: write port: NUMBER",
+		"replicas: 1.5":                      "spec.replicas must be a whole number, not a fraction: write replicas: NUMBER",
+		`paused: "true"`:                     "spec.paused must be a boolean, not a string: write paused: true, without quotes",
+		"selector: {matchLabels: [a]}":       `spec.selector.matchLabels must be an object, not a list: write matchLabels: {KEY: "..."}`,
+		"livenessProbe: {httpGet: /healthz}": "spec.livenessProbe.httpGet must be an object, not a string: write httpGet: {port: NUMBER}",
+
+		"livenessProbe: {tcpSocket: {port: [1]}}":   "spec.livenessProbe.tcpSocket.port must be a whole number or a string, not a list",
+		"resources: {limits: {memory: 512MB}}":      "spec.resources.limits.memory must be a quantity, and MB is not a unit: write 512Mi",
+		"resources: {requests: {memory: 1.5 gib}}":  "spec.resources.requests.memory must be a quantity, and gib is not a unit: write 1.5Gi",
+		"resources: {requests: {memory: 64 Mi}}":    "spec.resources.requests.memory must be a quantity, without a space: write 64Mi",
+		"resources: {requests: {cpu: 2 cores}}":     "spec.resources.requests.cpu must be a quantity: write a number with an optional unit, such as 500m",
+		"resources: {requests: {cpu: {amount: 1}}}": "spec.resources.requests.cpu must be a quantity: write a number with an optional unit",
+
+		`port: "80", args: a`: `spec.args must be a list, not a string: write args: ["..."]; spec.port must be a whole number`,
+	} {
+		if got := readError(t, withFields(fields)); !strings.Contains(got, want) || strings.Contains(got, "secret") {
+			t.Errorf("%s:\n got %s\nwant %s", fields, got, want)
+		}
+	}
+}
+
+func TestSyntaxErrorNamesTheLineOfTheFile(t *testing.T) {
+	const valid = head + "metadata: {name: web}\nspec:\n  image: x\n"
+	for file, want := range map[string]string{
+		"```yaml\n" + valid + "```\n":                   "line 1 is a Markdown code fence: remove the fences",
+		"Here it is:\n\n~~~\n" + valid + "~~~\n":        "line 3 is a Markdown code fence",
+		valid + "---\n" + valid + "```\n":               "document 2: line 12 is a Markdown code fence",
+		valid + "\tport: 80\n":                          "line 6 is indented with a tab: indent with spaces",
+		valid + "   port: 80\n":                         "line 6 is not valid YAML (mapping values are not allowed in this context): check the indentation",
+		"---\n" + valid + "---\n" + valid + " port: 80": "document 2: line 13 is not valid YAML (did not find expected key): check the indentation",
+		valid + "  args: [@a]\n":                        "line 6 is not valid YAML (found character that cannot start any token): put the value in quotes",
+		valid + "  args: [a\n":                          "line 6 is not valid YAML (did not find expected ',' or ']'): close each bracket",
+		valid + "  args: [*all]\n":                      "line 6 is not valid YAML (unknown anchor 'all' referenced): put the value in quotes",
+		valid + "  port: {{ .Values.port }}\n":          "line 6 has a template expression: render the template first",
+		"@" + valid:                                     "line 1 is not valid YAML",
+		"some text\n":                                   "it is not an object: begin it with apiVersion and kind",
+		"- a\n":                                         "it is not an object: begin it with apiVersion and kind",
+
+		valid + "  args:\n  - |\n    ```\n port: 80\n": "line 9 is not valid YAML",
+	} {
+		if got := readError(t, file); !strings.Contains(got, want) {
+			t.Errorf("%q:\n got %s\nwant %s", file, got, want)
+		}
+	}
+}
