@@ -29,7 +29,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Use:   "render -f FILE",
 		Short: "Print the apply configurations of an Application, without a cluster",
 		Long: `Show the apply configurations that the operator builds from the Applications in a file. They have only the fields that
-the operator owns on the Deployment and the Service. This needs no cluster.
+the operator owns on the Deployment and the Service. This needs no cluster. The exit code is 1 if the spec is invalid, or if the pods lack an image or a
+mounted volume.
 
 "kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference
 only if the file has the Application's uid, which the API server assigns. Do not apply output without that reference to
@@ -71,6 +72,9 @@ func (o *options) run() error {
 		for i := range read.Applications {
 			app := &read.Applications[i]
 			configs, err := children.Configurations(app.Application)
+			if err == nil {
+				err = children.CheckPods(app.Application, configs[0])
+			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", app.Origin, err)
 			}

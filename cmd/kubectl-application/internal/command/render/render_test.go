@@ -85,6 +85,25 @@ spec:
 	}
 }
 
+func TestIncompletePodsPrintNothing(t *testing.T) {
+	const mount = "volumeMounts: [{name: confg, mountPath: /a}]"
+	for pod, want := range map[string]string{
+		"containers: [{name: ap, stdin: true}]": "Container ap has no image, and the container that runs spec.image is named app: " +
+			"write name: app, or set spec.containerName to ap",
+		"initContainers: [{name: init}]":           "Init container init has no image: add one",
+		"initContainers: [{name: app, image: a}]":  "Init container app has the name of another container: rename it",
+		"containers: [{name: app, " + mount + "}]": "Container app mounts the volume confg, which the pods do not have: add it to spec.volumes",
+		"volumes: [{name: config, emptyDir: {}}], initContainers: [{name: init, image: a, " + mount + "}]": "did you mean config?",
+		"containers: [{name: app, volumeDevices: [{name: disk, devicePath: /a}]}]":                         "mounts the volume disk",
+		"volumes: [{name: confg, emptyDir: {}}], containers: [{name: app, " + mount + "}]":                 "",
+	} {
+		stdout, _, err := run(t, simple+"  deployment: {spec: {template: {spec: {"+pod+"}}}}\n", "--filename=-")
+		if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want) || stdout != "") {
+			t.Errorf("%s: got %v, want %s\n%s", pod, err, want, stdout)
+		}
+	}
+}
+
 func TestInvalidInputIsExplained(t *testing.T) {
 	for message, args := range map[string][]string{
 		"no file: name one with --filename":                    {},
