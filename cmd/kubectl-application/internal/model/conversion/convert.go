@@ -18,6 +18,8 @@ type Result struct {
 	App *v1alpha1.Application
 	// Notes are printed above the fields that they concern.
 	Notes []Note
+	// Computed has a note for each label and annotation that a tool computes for each release. YAML does not print them.
+	Computed []Note
 }
 
 // Note explains a choice of the conversion, or names something that an Application cannot express.
@@ -87,7 +89,7 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 	if err != nil {
 		return nil, err
 	}
-	return &Result{App: app, Notes: c.notes}, nil
+	return &Result{App: app, Notes: c.notes, Computed: c.computedNotes(app)}, nil
 }
 
 // convert tries the possible combinations of short fields, the most concise first. It returns the first Application
