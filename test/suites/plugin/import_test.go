@@ -361,6 +361,29 @@ var _ = Describe("The import command", func() {
 		expectRelease(ctx, "b")
 	})
 
+	It("ends the import of a namespace with one list of the objects that it leaves out", func(ctx SpecContext) {
+		mustKubectl(ctx, "apply", "--filename="+writeFile(withCompanions), "--filename="+writeFile(withNamedPort))
+		mustKubectl(ctx, "create", "deployment", "2048-game", "--image=a:1")
+		mustKubectl(ctx, "expose", "deployment/2048-game", "--name=game", "--port=80")
+		mustKubectl(ctx, "expose", "deployment/api", "--name=api-internal", "--port=80")
+		mustKubectl(ctx, "autoscale", "deployment/api", "--name=scaler", "--max=3")
+		mustKubectl(ctx, "create", "service", "externalname", "db", "--external-name=db.example")
+		const list = `Not adopted, keep their manifests:
+- deployment/2048-game: its import failed
+- horizontalpodautoscaler/scaler: .+
+- service/api-internal: it selects the pods of deployment/api, .+
+- service/db: it does not belong to any Deployment
+- service/game: the import of deployment/2048-game failed
+Total: 3 .+
+$`
+		preview := plugin(ctx, "import", "--all").stderr
+		Expect(preview).To(And(MatchRegexp(list), ContainSubstring("scaler: its name differs")))
+		Expect(strings.Count(preview, v1alpha1.LabelManagedBy)).To(Equal(1))
+		for range 2 { // the second run finds the Applications
+			Expect(plugin(ctx, "import", "--all", "--adopt", "--yes").stderr).To(MatchRegexp(list))
+		}
+	})
+
 	It("prints the command to finish the adoption if no operator runs, and that command keeps the spec", func(ctx SpecContext) {
 		createDeployment(ctx, "a")
 		createDeployment(ctx, "web")

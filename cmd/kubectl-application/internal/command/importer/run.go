@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
@@ -66,6 +67,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
+	b.printNewLabels()
 	if o.adopt {
 		if err := b.adoptAll(ctx); err != nil {
 			return err
@@ -141,6 +143,31 @@ func (b *batch) matching(condition func(*plan) bool) []*plan {
 	return slices.DeleteFunc(slices.Clone(b.plans), func(p *plan) bool { return !condition(p) })
 }
 
+// printNewLabels names the labels that the operator adds, once for all Deployments. The details of a single Deployment have them.
+func (b *batch) printNewLabels() {
+	var keys []string
+	for _, p := range b.matching(func(p *plan) bool { return p.Err == nil }) {
+		keys = append(keys, p.NewLabels...)
+	}
+	if slices.Sort(keys); b.brief && len(keys) > 0 {
+		b.printLine("The adopted objects get these labels, if they lack them: " + strings.Join(slices.Compact(keys), ", ") + ".")
+	}
+}
+
+// printNotAdopted lists the objects that no Application replaces.
+func (b *batch) printNotAdopted() {
+	plans := make([]*importing.Plan, 0, len(b.plans))
+	for _, p := range b.plans {
+		plans = append(plans, p.Plan)
+	}
+	for n, object := range importing.NotAdopted(plans, b.all) {
+		if n == 0 {
+			b.printLine("Not adopted, keep their manifests:")
+		}
+		b.printLine("- " + object.Reference + ": " + object.Reason)
+	}
+}
+
 // conclude prints the total, and returns an error if any Deployment failed.
 func (b *batch) conclude() error {
 	failed := b.matching(func(p *plan) bool { return p.Err != nil })
@@ -154,6 +181,7 @@ func (b *batch) conclude() error {
 		}
 		return errors.Join(errs...)
 	}
+	b.printNotAdopted()
 	skipped := len(b.matching(func(p *plan) bool { return p.Complete }))
 	pending := len(b.matching(func(p *plan) bool { return p.unfinished && p.Err == nil }))
 	result := fmt.Sprintf("%d imported", len(b.plans)-len(failed)-skipped)

@@ -33,11 +33,12 @@ func (s *Source) convert(ctx context.Context, create defaults.Create, schema *cr
 		return nil, err
 	}
 	if result.App.Spec.Expose == "" {
-		s.service = nil // it was left out
+		s.service, s.excluded = nil, s.service
 	}
 	if err := s.addOptional(result, schema); err != nil {
 		return nil, err
 	}
+	s.included = append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...)
 	result.App.Namespace = s.deployment.GetNamespace()
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})

@@ -61,7 +61,7 @@ func (p *Plan) describe(outcome *prediction.Outcome) error {
 		p.detail("Adopting " + name + " changes nothing in its spec.")
 	}
 	if added := addedLabels(outcome.Before, outcome.After); len(added) > 0 {
-		p.newLabels = slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(p.newLabels, maps.Keys(added)))))
+		p.NewLabels = slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(p.NewLabels, maps.Keys(added)))))
 		p.detail(name + " gets the labels " + formatLabels(added) + ".")
 	}
 	return nil
@@ -102,9 +102,6 @@ func (p *Plan) Summary() string {
 		text = "the Application exists, and its adoption is unfinished"
 	default:
 		text = "no pods will restart"
-	}
-	if len(p.newLabels) > 0 {
-		text += "; new labels: " + strings.Join(p.newLabels, ", ")
 	}
 	if len(p.FormerOwners) > 0 {
 		text += "; former owners: " + words.Managers(p.FormerOwners)

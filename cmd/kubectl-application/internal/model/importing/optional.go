@@ -58,7 +58,7 @@ func (s *Source) has(object *unstructured.Unstructured) bool {
 
 // addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
 func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) error {
-	s.joined = nil
+	s.joined, s.obstacles = nil, map[*unstructured.Unstructured]string{}
 	for _, object := range s.optional {
 		app := result.App.DeepCopy()
 		belongs, obstacle := s.tryImport(app, object)
@@ -81,6 +81,7 @@ func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) erro
 			result.App, s.joined = app, append(s.joined, object)
 			continue
 		}
+		s.obstacles[object] = obstacle
 		result.Notes = append(result.Notes, conversion.LeftOut(object, obstacle))
 	}
 	return nil

@@ -61,9 +61,10 @@ type Plan struct {
 	// Complete is set if an earlier run left nothing to do.
 	Complete bool
 
-	// newLabels are the keys of the labels that the operator adds to the children.
-	newLabels []string
-	details   strings.Builder
+	// NewLabels are the keys of the labels that the operator adds to the children.
+	NewLabels []string
+
+	details strings.Builder
 }
 
 // Details returns the results of the dry runs, as lines that are safe to print.
@@ -109,6 +110,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return err
 	}
+	result.Notes = append(result.Notes, result.Computed...)
 	if p.Client == nil {
 		result.Notes = append(result.Notes, p.labelNotes(result.App)...)
 	}

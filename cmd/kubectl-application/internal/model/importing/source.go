@@ -26,6 +26,13 @@ type Source struct {
 	others  []*unstructured.Unstructured
 	// optional lists the candidates for optional children, and joined those that become part of the Application.
 	optional, joined []*unstructured.Unstructured
+	// services lists all Services of the namespace. It is set only if all Deployments are imported.
+	services []*unstructured.Unstructured
+	// included lists the objects that the conversion has put into the Application. excluded is the Service that it could
+	// not express, and obstacles has the reason for each optional object that it left out.
+	included  []*unstructured.Unstructured
+	excluded  *unstructured.Unstructured
+	obstacles map[*unstructured.Unstructured]string
 	// isScaled is set if an autoscaler controls the replica count.
 	isScaled bool
 	// Warning explains why the Application may contain server defaults.
@@ -80,7 +87,8 @@ func readSources(ctx context.Context, c *kube.Client, args []string) ([]*Source,
 	if len(args) == 0 {
 		deployments, err := c.All(ctx, appobject.Deployment.GroupVersionKind())
 		for _, deployment := range deployments {
-			sources = append(sources, newSource(deployment, services))
+			s := newSource(deployment, services)
+			s.services, sources = services, append(sources, s)
 		}
 		return sources, err
 	}
