@@ -92,3 +92,11 @@ func (e *Edit) applyStep(step Step) {
 	Put(e.Edited, step.Path, step.After)
 	e.Steps = append(e.Steps, step)
 }
+
+// survivesIn reports whether a stored Application has every field that the edit has set. The API server silently drops
+// the fields that its CustomResourceDefinition lacks.
+func (e *Edit) survivesIn(stored *unstructured.Unstructured) bool {
+	return !slices.ContainsFunc(e.Steps, func(step Step) bool {
+		return ownership.ValueAt(e.Edited.Object, step.Path) != nil && ownership.ValueAt(stored.Object, step.Path) == nil
+	})
+}

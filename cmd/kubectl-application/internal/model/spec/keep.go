@@ -144,7 +144,7 @@ func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options KeepOpti
 		return true
 	}
 	stored, err := options.DryRunEdit(edit.Edited)
-	return err == nil && isResolved(child, stored, fields)
+	return err == nil && edit.survivesIn(stored) && isResolved(child, stored, fields)
 }
 
 // isResolved reports whether, under an edited Application, the child is still desired and none of the fields conflicts.
