@@ -1,6 +1,8 @@
 package desired
 
 import (
+	"strings"
+
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -15,8 +17,9 @@ func CheckServiceAccount(app *v1alpha1.Application, deployment *ownership.Intent
 	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
 		path := fieldpath.MakePathOrDie("spec", "template", "spec", field)
 		if name, _ := deployment.Value(path); app.Namespace == operator.Namespace && name == operator.Name {
+			source, _ := SourcesOf(app).Of(DeploymentKind.Kind, path)
 			problems.Add(partial.Problem{
-				Path:    deploymentField + path.String(),
+				Path:    strings.TrimPrefix(source.Path.String(), "."),
 				Message: "this is the operator's own ServiceAccount, so the pods would get its permissions: create a separate ServiceAccount for them",
 			})
 		}

@@ -38,7 +38,7 @@ var autoscalerRow = &Child{
 	},
 }
 
-func buildAutoscaler(app *v1alpha1.Application, _ builtChildren) (any, error) {
+func buildAutoscaler(app *v1alpha1.Application, _ buildInput) (any, error) {
 	autoscaling := app.Spec.Autoscaling
 	spec := autoscalingv2.HorizontalPodAutoscalerSpec{
 		ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{

@@ -30,7 +30,7 @@ var budgetRow = &Child{
 	},
 }
 
-func buildBudget(app *v1alpha1.Application, _ builtChildren) (any, error) {
+func buildBudget(app *v1alpha1.Application, _ buildInput) (any, error) {
 	budget := app.Spec.DisruptionBudget
 	spec := policyv1.PodDisruptionBudgetSpec{Selector: app.Selector(), MinAvailable: budget.MinAvailable, MaxUnavailable: budget.MaxUnavailable}
 	if spec.MinAvailable == nil && spec.MaxUnavailable == nil {

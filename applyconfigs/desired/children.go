@@ -39,6 +39,13 @@ type builtChild struct {
 	defaults, stated *fieldpath.Set
 }
 
+// buildInput holds the inputs of a child's builder besides the Application.
+type buildInput struct {
+	copies copies
+	// earlier has the children of the preceding rows.
+	earlier builtChildren
+}
+
 // ForApplication returns the children that app asks for, with spec.deployment and spec.service merged over them. The
 // type converter must know their schemas. The Application must come from the API server, because its UID goes into the
 // owner references.
@@ -46,14 +53,21 @@ type builtChild struct {
 // If the spec is invalid, the error is a *partial.InvalidError with every problem.
 func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (*Children, error) {
 	invalid, built := validateSpec(&app.Spec), builtChildren{}
+	values, err := copiesOf(app)
+	if err != nil {
+		return nil, err
+	}
+	inShortFields, err := values.parse(types, app, invalid)
+	if err != nil {
+		return nil, err
+	}
 	for _, child := range Table {
 		if child.partial == nil && !child.Wanted(app) {
 			continue
 		}
 		var config any
-		var err error
 		if child.Wanted(app) {
-			if config, err = child.build(app, built); err != nil {
+			if config, err = child.build(app, buildInput{copies: values, earlier: built}); err != nil {
 				return nil, err
 			}
 		}
@@ -64,10 +78,15 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 		} else if err != nil {
 			return nil, err
 		}
-		if merged != nil {
-			_, defaults := operatorDefaults(app, child.Kind.Kind)
-			built[child.ID] = builtChild{config: merged, stated: stated, defaults: defaults.Difference(stated).Union(rewrittenIn(stated))}
+		if merged == nil {
+			continue
 		}
+		written := stated
+		if child.ID == DeploymentID {
+			written = stated.Union(inShortFields)
+		}
+		_, defaults := operatorDefaults(app, child.Kind.Kind)
+		built[child.ID] = builtChild{config: merged, stated: stated, defaults: defaults.Difference(written).Union(rewrittenIn(written))}
 	}
 	if service, wanted := built[ServiceID]; wanted && lacksPorts(service.config) {
 		invalid.Add(partial.Problem{Path: "spec.expose", Message: "a Service needs a port: set spec.port, or ports in spec.service.spec.ports"})

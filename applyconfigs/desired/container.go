@@ -1,69 +1,51 @@
 package desired
 
 import (
-	"fmt"
-	"maps"
 	"reflect"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
-	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// container returns the main container, with only the fields that the spec sets.
-func container(app *v1alpha1.Application) (*corev1ac.ContainerApplyConfiguration, error) {
-	spec := &app.Spec
-	resources := ptr.Deref(spec.Resources, corev1.ResourceRequirements{})
-	resources.Limits, resources.Requests = withoutNulls(resources.Limits), withoutNulls(resources.Requests)
-	c, err := convert[corev1ac.ContainerApplyConfiguration](corev1.Container{
-		Name:            app.ContainerName(),
-		Image:           spec.Image,
-		ImagePullPolicy: spec.ImagePullPolicy,
-		Command:         spec.Command,
-		Args:            spec.Args,
-		EnvFrom:         spec.EnvFrom,
-		Resources:       resources,
-		LivenessProbe:   spec.LivenessProbe,
-		ReadinessProbe:  spec.ReadinessProbe,
-		StartupProbe:    spec.StartupProbe,
-	})
-	if err == nil {
-		c.Env, err = variables(spec.Env)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("container %s of Application %s/%s: %w", app.ContainerName(), app.Namespace, app.Name, err)
-	}
-
-	if reflect.ValueOf(*c.Resources).IsZero() {
-		c.Resources = nil // corev1.Container always marshals its resources, set or not
-	}
-	for _, probe := range []*corev1ac.ProbeApplyConfiguration{c.LivenessProbe, c.ReadinessProbe, c.StartupProbe} {
-		dropProbeDefaults(probe)
-	}
-	if spec.Port != nil {
-		port := corev1ac.ContainerPort().WithContainerPort(*spec.Port)
+// completeContainer adds the name and the port to the main container, which holds the copied fields. It also removes
+// the empty values that count as unset.
+func completeContainer(app *v1alpha1.Application, c *corev1ac.ContainerApplyConfiguration) {
+	c.WithName(app.ContainerName())
+	if app.Spec.Port != nil {
+		port := corev1ac.ContainerPort().WithContainerPort(*app.Spec.Port)
 		if name := app.PortName(); name != "" {
 			port.WithName(name)
 		}
 		c.WithPorts(port)
 	}
-	return c, nil
+
+	if c.Resources != nil && reflect.ValueOf(*c.Resources).IsZero() {
+		c.Resources = nil
+	}
+	for i := range c.Env {
+		if variable := &c.Env[i]; variable.ValueFrom != nil && variable.Value != nil && *variable.Value == "" {
+			variable.Value = nil
+		}
+	}
+	for _, probe := range []*corev1ac.ProbeApplyConfiguration{c.LivenessProbe, c.ReadinessProbe, c.StartupProbe} {
+		// The CRD adds an empty gRPC service name as a default, so the operator must not own it.
+		if probe != nil && probe.GRPC != nil && probe.GRPC.Service != nil && *probe.GRPC.Service == "" {
+			probe.GRPC.Service = nil
+		}
+	}
 }
 
-// withoutNulls returns a copy of list without the resources whose quantity is null. A null decodes to the zero
-// Quantity, whereas "0" does not.
-func withoutNulls(list corev1.ResourceList) corev1.ResourceList {
-	rest := list.DeepCopy()
-	maps.DeleteFunc(rest, func(_ corev1.ResourceName, q resource.Quantity) bool { return q == resource.Quantity{} })
-	return rest
-}
-
-// dropProbeDefaults removes an empty gRPC service name. The CRD adds it as a default, so the operator must not own it.
-func dropProbeDefaults(probe *corev1ac.ProbeApplyConfiguration) {
-	if probe != nil && probe.GRPC != nil && probe.GRPC.Service != nil && *probe.GRPC.Service == "" {
-		probe.GRPC.Service = nil
+// dropEmptyGRPCServices removes the empty gRPC service names from the probes of the main container in a merged
+// Deployment, so that a probe in spec.deployment gives the same result as its short field.
+func dropEmptyGRPCServices(app *v1alpha1.Application, deployment *unstructured.Unstructured) {
+	main, _ := ownership.ValueAt(deployment.Object, mainContainer(app)).(map[string]any)
+	for _, name := range []string{"livenessProbe", "readinessProbe", "startupProbe"} {
+		probe, _ := main[name].(map[string]any)
+		if grpc, _ := probe["grpc"].(map[string]any); grpc["service"] == "" {
+			delete(grpc, "service")
+		}
 	}
 }

@@ -42,7 +42,7 @@ func operatorDefaults(app *v1alpha1.Application, kind string) (all, yielding *fi
 
 // portNamePath returns the path of the name of spec.port in the Deployment.
 func portNamePath(app *v1alpha1.Application) fieldpath.Path {
-	return append(mainContainer(app), fieldpath.MakePathOrDie("ports")[0], portItem("containerPort", *app.Spec.Port), nameField)
+	return append(mainPort(app), nameField)
 }
 
 // portItem returns the path element that selects a TCP port in a list of ports.

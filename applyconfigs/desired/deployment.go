@@ -2,9 +2,9 @@ package desired
 
 import (
 	"fmt"
+	"maps"
 
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
-	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -16,28 +16,37 @@ import (
 //
 // It fails only if the spec cannot be encoded as JSON, which cannot happen for an object from the API server.
 func Deployment(app *v1alpha1.Application) (*appsv1ac.DeploymentApplyConfiguration, error) {
-	main, err := container(app)
+	values, err := copiesOf(app)
 	if err != nil {
 		return nil, err
 	}
+	return deploymentWith(app, values)
+}
 
+func buildDeployment(app *v1alpha1.Application, in buildInput) (any, error) {
+	return deploymentWith(app, in.copies)
+}
+
+// deploymentWith returns the Deployment with the given values of the copied fields.
+func deploymentWith(app *v1alpha1.Application, values copies) (*appsv1ac.DeploymentApplyConfiguration, error) {
+	copied, err := convert[appsv1ac.DeploymentApplyConfiguration](values.asDeployment(app, func(row *shortRow) bool { return !row.derived }))
+	if err != nil {
+		return nil, fmt.Errorf("short fields of Application %s/%s: %w", app.Namespace, app.Name, err)
+	}
 	selector, err := convert[metav1ac.LabelSelectorApplyConfiguration](app.Selector())
 	if err != nil {
 		return nil, fmt.Errorf("selector of Application %s/%s: %w", app.Namespace, app.Name, err)
 	}
 
-	deployment := appsv1ac.Deployment(app.Name, app.Namespace).
+	// The required field spec.image has created the pod template and the main container.
+	template, labels := copied.Spec.Template, podLabels(app)
+	completeContainer(app, &template.Spec.Containers[0])
+	if template.ObjectMetaApplyConfiguration != nil {
+		maps.DeleteFunc(labels, func(name, _ string) bool { _, overridden := template.Labels[name]; return overridden })
+	}
+	template.WithLabels(labels)
+	return appsv1ac.Deployment(app.Name, app.Namespace).
 		WithLabels(labelsOf(app)).
 		WithOwnerReferences(controllerReference(app)).
-		WithSpec(appsv1ac.DeploymentSpec().
-			WithSelector(selector).
-			WithTemplate(corev1ac.PodTemplateSpec().
-				WithLabels(podLabels(app)).
-				WithSpec(corev1ac.PodSpec().WithContainers(main))))
-	if app.Spec.Replicas != nil {
-		deployment.Spec.WithReplicas(*app.Spec.Replicas)
-	}
-	return deployment, nil
+		WithSpec(copied.Spec.WithSelector(selector)), nil
 }
-
-func buildDeployment(app *v1alpha1.Application, _ builtChildren) (any, error) { return Deployment(app) }

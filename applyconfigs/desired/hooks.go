@@ -60,7 +60,7 @@ var ReplicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Application, replicas int32) (*ownership.Intent, error) {
 	pinned := &v1alpha1.Application{ObjectMeta: app.ObjectMeta}
 	c.Scaler.pin(&pinned.Spec, replicas)
-	config, err := c.build(pinned, nil)
+	config, err := c.build(pinned, buildInput{})
 	if err != nil {
 		return nil, err
 	}

@@ -20,8 +20,8 @@ func labelsOf(app *v1alpha1.Application) map[string]string {
 	return labels
 }
 
-// podLabels returns the labels of the pod template. If spec.selector is set, they are only its matchLabels: the pods of
-// an adopted Deployment lack the operator's labels, and adding one would restart them.
+// podLabels returns the default labels of the pod template. If spec.selector is set, they are only its matchLabels: the
+// pods of an adopted Deployment lack the operator's labels, and adding one would restart them.
 func podLabels(app *v1alpha1.Application) map[string]string {
 	if app.Spec.Selector != nil {
 		return app.Selector().MatchLabels

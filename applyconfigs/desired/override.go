@@ -91,6 +91,7 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 	if o.kind == DeploymentKind {
 		overlap = overlap.Difference(emptyVariables(app))
 		dropEmptyValuesBesideSources(app, child)
+		dropEmptyGRPCServices(app, child)
 	}
 	problems.Join(o.checkReserved(app, object))
 	problems.Join(o.checkOverlap(app, overlap))
@@ -130,10 +131,11 @@ func (o *override) checkReserved(app *v1alpha1.Application, object *partial.Obje
 func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	defaults, _ := operatorDefaults(app, o.kind.Kind)
+	sources := SourcesOf(app)
 	fields.Iterate(func(path fieldpath.Path) {
-		short, exists := shortSource(app, o.kind.Kind, path)
+		short, row := sources.short(o.kind.Kind, path)
 		switch {
-		case !exists, defaults.Has(path):
+		case row == nil, !short.Held, row.derived && defaults.Has(path):
 		case problems.Full():
 			problems.More++
 		default:

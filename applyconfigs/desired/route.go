@@ -34,7 +34,7 @@ var routeRow = &Child{
 
 // buildRoute includes the API server's defaults in the list items. The lists are atomic, so without the defaults they
 // would never equal the live lists.
-func buildRoute(app *v1alpha1.Application, _ builtChildren) (any, error) {
+func buildRoute(app *v1alpha1.Application, _ buildInput) (any, error) {
 	route := app.Spec.Route
 	spec, err := convert[gatewayv1ac.HTTPRouteSpecApplyConfiguration](route)
 	if err != nil {

@@ -29,9 +29,9 @@ func Service(app *v1alpha1.Application) *corev1ac.ServiceApplyConfiguration {
 }
 
 // buildService is like Service, but updates the targetPort if spec.deployment renames the container port.
-func buildService(app *v1alpha1.Application, earlier builtChildren) (any, error) {
+func buildService(app *v1alpha1.Application, in buildInput) (any, error) {
 	service := Service(app)
-	if deployment, isMerged := earlier[DeploymentID].config.(*unstructured.Unstructured); isMerged && app.Spec.Port != nil {
+	if deployment, isMerged := in.earlier[DeploymentID].config.(*unstructured.Unstructured); isMerged && app.Spec.Port != nil {
 		if name, isNamed := ownership.ValueAt(deployment.Object, portNamePath(app)).(string); isNamed {
 			service.Spec.Ports[0].WithTargetPort(intstr.FromString(name))
 		}

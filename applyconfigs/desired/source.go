@@ -4,9 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
-	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
@@ -19,7 +17,8 @@ type Source struct {
 	Path fieldpath.Path
 	// Partial names the partial object that contains Path, such as "spec.deployment". It is empty for a short field.
 	Partial string
-	// Held is true if the partial object sets the field. It is always true for a short field, even an unset one.
+	// Held is true if the spec sets the field. It is always true for the replicas, the ports, the type of the Service,
+	// and the main container's image, pull policy, command, arguments, environment, resources and probes.
 	Held bool
 	// Copied is true if the child's field is a copy of the value at Path, and false if it is derived from that value.
 	Copied bool
@@ -50,9 +49,9 @@ func SourcesOf(app *v1alpha1.Application) *Sources {
 }
 
 // Of returns the field of the spec that a child's field comes from: a short field, or a field in spec.deployment or
-// spec.service. If the spec does not set the field but a partial object could, the source points into that object and
-// Held is false. Of returns false for reserved fields, and for fields that follow from the Application's name or from
-// the mere existence of the child.
+// spec.service. If the spec does not set the field but could, Held is false, and the source points into the enclosing
+// short field if that is set, and otherwise into the partial object. Of returns false for reserved fields, and for
+// fields that follow from the Application's name or from the mere existence of the child.
 func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	child := RowOf(kind)
 	if child == nil {
@@ -65,8 +64,8 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	if len(path) == 0 || path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app)) || ownership.IsKey(path) {
 		return Source{}, false
 	}
-	short, isShort := shortSource(s.app, part.kind.Kind, path)
-	if isShort && isPortOf(s.app, kind, path) {
+	short, row := s.short(kind, path)
+	if row != nil && row.derived && isPortOf(s.app, kind, path) {
 		return short, true // even if the partial object sets other fields of that port
 	}
 	long := append(part.path(), path...)
@@ -74,13 +73,13 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	if given != nil {
 		value = ownership.ValueAt(s.content(), long)
 	}
-	// If the short field is set, the partial object can only have an empty value here, which counts as unset.
-	if isShort && (value == nil || ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil) {
-		return short, true
-	}
 	held := value != nil
-	if !held && s.isReserved(kind, path) {
+	if !held && !short.Held && s.isReserved(kind, path) {
 		return Source{}, false
+	}
+	// If the short field is set, the partial object can only have an empty value here, which counts as unset.
+	if row != nil && (!held || ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil) {
+		return short, true
 	}
 	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
 }
@@ -126,114 +125,4 @@ func (s *Sources) isReserved(kind string, path fieldpath.Path) bool {
 		s.reserved[kind] = reservedFields(s.app, kind)
 	}
 	return Rewriter(path) != "" || slices.ContainsFunc(s.reserved[kind], func(r reservation) bool { return managedfields.IsWithin(path, r.path) })
-}
-
-// shortSource returns the short field that a child's field comes from, and false if there is none.
-func shortSource(app *v1alpha1.Application, kind string, path fieldpath.Path) (Source, bool) {
-	source := Source{Held: true, Copied: true, Settable: true, Removable: true}
-	switch kind {
-	case ServiceKind.Kind:
-		switch {
-		case path.Equals(fieldpath.MakePathOrDie("spec", "type")):
-			source.Path = fieldpath.MakePathOrDie("spec", "expose")
-			source.Values = []string{string(v1alpha1.ExposeClusterIP), string(v1alpha1.ExposeNodePort), string(v1alpha1.ExposeLoadBalancer)}
-			source.Removable = false // there would be no Service
-			return source, true
-		case managedfields.IsWithin(path, fieldpath.MakePathOrDie("spec", "ports")) && (len(path) < 4 || isPortOf(app, kind, path[:3])):
-			number := "port"
-			if app.Spec.ServicePort != nil {
-				number = "servicePort"
-			}
-			return portSource(path[2:], number, "name", "port", "targetPort") // not removable: the Service would have another port
-		}
-		return Source{}, false
-	case DeploymentKind.Kind:
-		if path.Equals(fieldpath.MakePathOrDie("spec", "replicas")) {
-			source.Path = path
-			return source, true
-		}
-	}
-	main := mainContainer(app)
-	if len(path) <= len(main) || !managedfields.IsWithin(path, main) {
-		return Source{}, false
-	}
-	rest := path[len(main):]
-	switch {
-	case rest[0].FieldName == nil:
-		return Source{}, false
-	case *rest[0].FieldName == "ports" && len(rest) == 3 && rest[2].Equals(nameField):
-		source.Path = fieldpath.MakePathOrDie("spec", "portName")
-		source.Removable = false // it would have the default name
-		return source, true
-	case *rest[0].FieldName == "ports":
-		port, isPort := portSource(rest[1:], "port", "containerPort")
-		port.Removable = port.Settable && app.Spec.Expose == "" && app.Spec.PortName == nil // expose and portName require spec.port
-		return port, isPort
-	case !slices.Contains(containerFields, *rest[0].FieldName):
-		return Source{}, false
-	}
-	source.Path = append(fieldpath.MakePathOrDie("spec"), rest...)
-	source.Removable = !isRequired(rest)
-	return source, true
-}
-
-var nameField = fieldpath.MakePathOrDie("name")[0]
-
-// mainContainer returns the path, in the Deployment, of the container that the short fields describe.
-func mainContainer(app *v1alpha1.Application) fieldpath.Path {
-	return fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", app.ContainerName()))
-}
-
-// ImagePath returns the path to which spec.image is copied in the Deployment.
-func ImagePath(app *v1alpha1.Application) fieldpath.Path {
-	return append(mainContainer(app), fieldpath.FieldNameElement("image"))
-}
-
-// containerFields are the fields of the spec that are copied to the main container under the same names.
-var containerFields = []string{
-	"args", "command", "env", "envFrom", "image", "imagePullPolicy", "livenessProbe", "readinessProbe", "resources", "startupProbe",
-}
-
-// isRequired reports whether a field is required in its parent. The path is relative to the container.
-func isRequired(path fieldpath.Path) bool {
-	switch *path[0].FieldName {
-	case "image":
-		return true
-	case "livenessProbe", "readinessProbe", "startupProbe":
-		last := path[len(path)-1]
-		return last.FieldName != nil && slices.Contains(requiredProbeFields, *last.FieldName)
-	}
-	return false
-}
-
-// requiredProbeFields lists the handlers, of which a probe needs one, and their required fields.
-var requiredProbeFields = []string{"command", "exec", "grpc", "httpGet", "port", "tcpSocket"}
-
-// portSource returns the source of a path that is relative to a list of ports. The list and its items come from the
-// field of the spec that number names. The given fields of an item are derived from spec.port; its other fields have no
-// source.
-func portSource(inList fieldpath.Path, number string, fields ...string) (Source, bool) {
-	source := Source{Path: fieldpath.MakePathOrDie("spec", "port"), Held: true}
-	switch {
-	case len(inList) < 2:
-		source.Path = fieldpath.MakePathOrDie("spec", number)
-		source.Settable = true
-	case inList[1].FieldName == nil || !slices.Contains(fields, *inList[1].FieldName):
-		return Source{}, false
-	}
-	return source, true
-}
-
-// isPortOf reports whether a path selects the list item that is generated from spec.port.
-func isPortOf(app *v1alpha1.Application, kind string, path fieldpath.Path) bool {
-	item := path[len(path)-1]
-	number := app.Spec.Port
-	if kind == ServiceKind.Kind {
-		number = app.ServicePort()
-	}
-	if number == nil || item.Key == nil {
-		return false
-	}
-	return slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Value.Unstructured() == int64(*number) }) &&
-		slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Value.Unstructured() == string(corev1.ProtocolTCP) })
 }

@@ -35,6 +35,23 @@ spec:
   livenessProbe: {exec: {command: [a]}, periodSeconds: 7}
   readinessProbe: {httpGet: {path: /, port: 8080}, failureThreshold: 2}
   startupProbe: {tcpSocket: {port: app}, timeoutSeconds: 3}
+  lifecycle: {preStop: {sleep: {seconds: 5}}}
+  securityContext: {readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+  volumeMounts: [{name: config, mountPath: /etc/web, readOnly: true}]
+  volumes: [{name: config, configMap: {name: c}}]
+  initContainers: [{name: migrate, image: migrate:1, env: [{name: A, value: x}]}]
+  serviceAccountName: web
+  automountServiceAccountToken: false
+  imagePullSecrets: [{name: registry}]
+  podLabels: {tier: front}
+  podAnnotations: {example.com/scrape: "true"}
+  podSecurityContext: {runAsUser: 0}
+  nodeSelector: {disk: ssd}
+  tolerations: [{key: a}]
+  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}
+  topologySpreadConstraints: [{topologyKey: zone, whenUnsatisfiable: DoNotSchedule, maxSkew: 1}]
+  terminationGracePeriodSeconds: 0
+  minReadySeconds: 5
   replicas: 3
   containerName: app
   port: 8080
@@ -47,8 +64,10 @@ spec:
     spec:
       strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}
       template:
+        metadata: {labels: {track: stable}}
         spec:
-          tolerations: [{key: a}]
+          readinessGates: [{conditionType: a}]
+          volumes: [{name: data, emptyDir: {}}, {name: config, configMap: {optional: true}}]
           containers:
           - name: proxy
             image: envoy:1.30
@@ -152,6 +171,7 @@ func TestMaximalApplicationFixtureSetsEverySpecField(t *testing.T) {
 
 func TestChildFieldsMapToTheirSpecFields(t *testing.T) {
 	const (
+		pod   = ".spec.template.spec"
 		app   = `.spec.template.spec.containers[name="app"]`
 		proxy = `.spec.template.spec.containers[name="proxy"]`
 	)
@@ -169,6 +189,17 @@ func TestChildFieldsMapToTheirSpecFields(t *testing.T) {
 		{"Deployment", app + `.env[name="A"].value`, `.spec.env[name="A"].value copied settable removable`},
 		{"Deployment", app + `.ports[containerPort=8080,protocol="TCP"]`, ".spec.port settable"},
 		{"Deployment", app + `.ports[containerPort=8080,protocol="TCP"].name`, ".spec.portName copied settable"},
+		{"Deployment", ".spec.minReadySeconds", ".spec.minReadySeconds copied settable removable"},
+		{"Deployment", pod + ".securityContext.runAsUser", ".spec.podSecurityContext.runAsUser copied settable removable"},
+		{"Deployment", pod + ".securityContext.fsGroup", ".spec.podSecurityContext.fsGroup not held copied settable"},
+		{"Deployment", pod + `.volumes[name="config"].configMap.name`, `.spec.volumes[name="config"].configMap.name copied settable removable`},
+		{"Deployment", pod + `.initContainers[name="injected"]`, `.spec.initContainers[name="injected"] not held copied settable`},
+		{"Deployment", app + `.volumeMounts[mountPath="/etc/web"]`, `.spec.volumeMounts[mountPath="/etc/web"] copied settable removable`},
+		{"Deployment", app + `.volumeMounts[mountPath="/etc/web"].name`, `.spec.volumeMounts[mountPath="/etc/web"].name copied settable`},
+		{"Deployment", app + ".lifecycle.preStop.sleep.seconds", ".spec.lifecycle.preStop.sleep.seconds copied settable"},
+		{"Deployment", ".spec.template.metadata.labels.tier", ".spec.podLabels.tier copied settable removable"},
+		{"Deployment", ".spec.template.metadata.labels.track", ".spec.deployment.spec.template.metadata.labels.track in spec.deployment copied settable removable"},
+		{"Deployment", pod + `.volumes[name="data"]`, ".spec.deployment" + pod + `.volumes[name="data"] in spec.deployment copied settable removable`},
 		{"Service", ".spec.type", ".spec.expose copied settable ClusterIP NodePort LoadBalancer"},
 		{"Service", `.spec.ports[port=80,protocol="TCP"]`, ".spec.servicePort settable"},
 		{"Service", `.spec.ports[port=80,protocol="TCP"].targetPort`, ".spec.port"},

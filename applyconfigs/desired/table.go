@@ -51,8 +51,8 @@ type Child struct {
 	// of app, or returns, as obstacle, the reason why it cannot.
 	Import func(app *v1alpha1.Application, deployment *appsv1.Deployment, live ownership.Object) (belongs bool, obstacle string)
 
-	// build returns the apply configuration without the partial object. It is passed the children of the preceding rows.
-	build func(app *v1alpha1.Application, earlier builtChildren) (any, error)
+	// build returns the apply configuration without the partial object.
+	build func(app *v1alpha1.Application, in buildInput) (any, error)
 	// partial is the field of the spec that is merged over the result of build, or nil.
 	partial *override
 	// copied returns the fields of the object's spec that are copied from Field under the same names. It is set only

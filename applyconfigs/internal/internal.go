@@ -166,12 +166,493 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         map:
           fields:
+          - name: affinity
+            type:
+              map:
+                fields:
+                - name: nodeAffinity
+                  type:
+                    map:
+                      fields:
+                      - name: preferredDuringSchedulingIgnoredDuringExecution
+                        type:
+                          list:
+                            elementType:
+                              map:
+                                fields:
+                                - name: preference
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: matchExpressions
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      - name: matchFields
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      elementRelationship: atomic
+                                - name: weight
+                                  type:
+                                    scalar: numeric
+                            elementRelationship: atomic
+                      - name: requiredDuringSchedulingIgnoredDuringExecution
+                        type:
+                          map:
+                            fields:
+                            - name: nodeSelectorTerms
+                              type:
+                                list:
+                                  elementType:
+                                    map:
+                                      fields:
+                                      - name: matchExpressions
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      - name: matchFields
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      elementRelationship: atomic
+                                  elementRelationship: atomic
+                            elementRelationship: atomic
+                - name: podAffinity
+                  type:
+                    map:
+                      fields:
+                      - name: preferredDuringSchedulingIgnoredDuringExecution
+                        type:
+                          list:
+                            elementType:
+                              map:
+                                fields:
+                                - name: podAffinityTerm
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: labelSelector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: matchLabelKeys
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: mismatchLabelKeys
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: namespaceSelector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: namespaces
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: topologyKey
+                                        type:
+                                          scalar: string
+                                - name: weight
+                                  type:
+                                    scalar: numeric
+                            elementRelationship: atomic
+                      - name: requiredDuringSchedulingIgnoredDuringExecution
+                        type:
+                          list:
+                            elementType:
+                              map:
+                                fields:
+                                - name: labelSelector
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: matchExpressions
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      - name: matchLabels
+                                        type:
+                                          map:
+                                            elementType:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: matchLabelKeys
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: mismatchLabelKeys
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: namespaceSelector
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: matchExpressions
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      - name: matchLabels
+                                        type:
+                                          map:
+                                            elementType:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: namespaces
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: topologyKey
+                                  type:
+                                    scalar: string
+                            elementRelationship: atomic
+                - name: podAntiAffinity
+                  type:
+                    map:
+                      fields:
+                      - name: preferredDuringSchedulingIgnoredDuringExecution
+                        type:
+                          list:
+                            elementType:
+                              map:
+                                fields:
+                                - name: podAffinityTerm
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: labelSelector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: matchLabelKeys
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: mismatchLabelKeys
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: namespaceSelector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: namespaces
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: topologyKey
+                                        type:
+                                          scalar: string
+                                - name: weight
+                                  type:
+                                    scalar: numeric
+                            elementRelationship: atomic
+                      - name: requiredDuringSchedulingIgnoredDuringExecution
+                        type:
+                          list:
+                            elementType:
+                              map:
+                                fields:
+                                - name: labelSelector
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: matchExpressions
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      - name: matchLabels
+                                        type:
+                                          map:
+                                            elementType:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: matchLabelKeys
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: mismatchLabelKeys
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: namespaceSelector
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: matchExpressions
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: key
+                                                  type:
+                                                    scalar: string
+                                                - name: operator
+                                                  type:
+                                                    scalar: string
+                                                - name: values
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        scalar: string
+                                                      elementRelationship: atomic
+                                            elementRelationship: atomic
+                                      - name: matchLabels
+                                        type:
+                                          map:
+                                            elementType:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: namespaces
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: topologyKey
+                                  type:
+                                    scalar: string
+                            elementRelationship: atomic
           - name: args
             type:
               list:
                 elementType:
                   scalar: string
                 elementRelationship: atomic
+          - name: automountServiceAccountToken
+            type:
+              scalar: boolean
           - name: autoscaling
             type:
               map:
@@ -1118,6 +1599,1085 @@ var schemaYAML = typed.YAMLObject(`types:
           - name: imagePullPolicy
             type:
               scalar: string
+          - name: imagePullSecrets
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: name
+                      type:
+                        scalar: string
+                    elementRelationship: atomic
+                elementRelationship: associative
+                keys:
+                - name
+          - name: initContainers
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: args
+                      type:
+                        list:
+                          elementType:
+                            scalar: string
+                          elementRelationship: atomic
+                    - name: command
+                      type:
+                        list:
+                          elementType:
+                            scalar: string
+                          elementRelationship: atomic
+                    - name: env
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: name
+                                type:
+                                  scalar: string
+                              - name: value
+                                type:
+                                  scalar: string
+                              - name: valueFrom
+                                type:
+                                  map:
+                                    fields:
+                                    - name: configMapKeyRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: key
+                                            type:
+                                              scalar: string
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: optional
+                                            type:
+                                              scalar: boolean
+                                          elementRelationship: atomic
+                                    - name: fieldRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: apiVersion
+                                            type:
+                                              scalar: string
+                                          - name: fieldPath
+                                            type:
+                                              scalar: string
+                                          elementRelationship: atomic
+                                    - name: fileKeyRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: key
+                                            type:
+                                              scalar: string
+                                          - name: optional
+                                            type:
+                                              scalar: boolean
+                                          - name: path
+                                            type:
+                                              scalar: string
+                                          - name: volumeName
+                                            type:
+                                              scalar: string
+                                          elementRelationship: atomic
+                                    - name: resourceFieldRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: containerName
+                                            type:
+                                              scalar: string
+                                          - name: divisor
+                                            type:
+                                              scalar: untyped
+                                              list:
+                                                elementType:
+                                                  namedType: __untyped_atomic_
+                                                elementRelationship: atomic
+                                              map:
+                                                elementType:
+                                                  namedType: __untyped_deduced_
+                                                elementRelationship: separable
+                                          - name: resource
+                                            type:
+                                              scalar: string
+                                          elementRelationship: atomic
+                                    - name: secretKeyRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: key
+                                            type:
+                                              scalar: string
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: optional
+                                            type:
+                                              scalar: boolean
+                                          elementRelationship: atomic
+                          elementRelationship: associative
+                          keys:
+                          - name
+                    - name: envFrom
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: configMapRef
+                                type:
+                                  map:
+                                    fields:
+                                    - name: name
+                                      type:
+                                        scalar: string
+                                    - name: optional
+                                      type:
+                                        scalar: boolean
+                                    elementRelationship: atomic
+                              - name: prefix
+                                type:
+                                  scalar: string
+                              - name: secretRef
+                                type:
+                                  map:
+                                    fields:
+                                    - name: name
+                                      type:
+                                        scalar: string
+                                    - name: optional
+                                      type:
+                                        scalar: boolean
+                                    elementRelationship: atomic
+                          elementRelationship: atomic
+                    - name: image
+                      type:
+                        scalar: string
+                    - name: imagePullPolicy
+                      type:
+                        scalar: string
+                    - name: lifecycle
+                      type:
+                        map:
+                          fields:
+                          - name: postStart
+                            type:
+                              map:
+                                fields:
+                                - name: exec
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: command
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                - name: httpGet
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: host
+                                        type:
+                                          scalar: string
+                                      - name: httpHeaders
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: name
+                                                  type:
+                                                    scalar: string
+                                                - name: value
+                                                  type:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: path
+                                        type:
+                                          scalar: string
+                                      - name: port
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: protocol
+                                        type:
+                                          scalar: string
+                                      - name: scheme
+                                        type:
+                                          scalar: string
+                                - name: sleep
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: seconds
+                                        type:
+                                          scalar: numeric
+                                - name: tcpSocket
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: host
+                                        type:
+                                          scalar: string
+                                      - name: port
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: preStop
+                            type:
+                              map:
+                                fields:
+                                - name: exec
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: command
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                - name: httpGet
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: host
+                                        type:
+                                          scalar: string
+                                      - name: httpHeaders
+                                        type:
+                                          list:
+                                            elementType:
+                                              map:
+                                                fields:
+                                                - name: name
+                                                  type:
+                                                    scalar: string
+                                                - name: value
+                                                  type:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: path
+                                        type:
+                                          scalar: string
+                                      - name: port
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: protocol
+                                        type:
+                                          scalar: string
+                                      - name: scheme
+                                        type:
+                                          scalar: string
+                                - name: sleep
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: seconds
+                                        type:
+                                          scalar: numeric
+                                - name: tcpSocket
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: host
+                                        type:
+                                          scalar: string
+                                      - name: port
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: stopSignal
+                            type:
+                              scalar: string
+                    - name: livenessProbe
+                      type:
+                        map:
+                          fields:
+                          - name: exec
+                            type:
+                              map:
+                                fields:
+                                - name: command
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                          - name: failureThreshold
+                            type:
+                              scalar: numeric
+                          - name: grpc
+                            type:
+                              map:
+                                fields:
+                                - name: mode
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: numeric
+                                - name: service
+                                  type:
+                                    scalar: string
+                          - name: httpGet
+                            type:
+                              map:
+                                fields:
+                                - name: host
+                                  type:
+                                    scalar: string
+                                - name: httpHeaders
+                                  type:
+                                    list:
+                                      elementType:
+                                        map:
+                                          fields:
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: value
+                                            type:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: path
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: untyped
+                                    list:
+                                      elementType:
+                                        namedType: __untyped_atomic_
+                                      elementRelationship: atomic
+                                    map:
+                                      elementType:
+                                        namedType: __untyped_deduced_
+                                      elementRelationship: separable
+                                - name: protocol
+                                  type:
+                                    scalar: string
+                                - name: scheme
+                                  type:
+                                    scalar: string
+                          - name: initialDelaySeconds
+                            type:
+                              scalar: numeric
+                          - name: periodSeconds
+                            type:
+                              scalar: numeric
+                          - name: successThreshold
+                            type:
+                              scalar: numeric
+                          - name: tcpSocket
+                            type:
+                              map:
+                                fields:
+                                - name: host
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: untyped
+                                    list:
+                                      elementType:
+                                        namedType: __untyped_atomic_
+                                      elementRelationship: atomic
+                                    map:
+                                      elementType:
+                                        namedType: __untyped_deduced_
+                                      elementRelationship: separable
+                          - name: terminationGracePeriodSeconds
+                            type:
+                              scalar: numeric
+                          - name: timeoutSeconds
+                            type:
+                              scalar: numeric
+                    - name: name
+                      type:
+                        scalar: string
+                    - name: ports
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: containerPort
+                                type:
+                                  scalar: numeric
+                              - name: hostIP
+                                type:
+                                  scalar: string
+                              - name: hostPort
+                                type:
+                                  scalar: numeric
+                              - name: name
+                                type:
+                                  scalar: string
+                              - name: protocol
+                                type:
+                                  scalar: string
+                                default: TCP
+                          elementRelationship: associative
+                          keys:
+                          - containerPort
+                          - protocol
+                    - name: readinessProbe
+                      type:
+                        map:
+                          fields:
+                          - name: exec
+                            type:
+                              map:
+                                fields:
+                                - name: command
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                          - name: failureThreshold
+                            type:
+                              scalar: numeric
+                          - name: grpc
+                            type:
+                              map:
+                                fields:
+                                - name: mode
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: numeric
+                                - name: service
+                                  type:
+                                    scalar: string
+                          - name: httpGet
+                            type:
+                              map:
+                                fields:
+                                - name: host
+                                  type:
+                                    scalar: string
+                                - name: httpHeaders
+                                  type:
+                                    list:
+                                      elementType:
+                                        map:
+                                          fields:
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: value
+                                            type:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: path
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: untyped
+                                    list:
+                                      elementType:
+                                        namedType: __untyped_atomic_
+                                      elementRelationship: atomic
+                                    map:
+                                      elementType:
+                                        namedType: __untyped_deduced_
+                                      elementRelationship: separable
+                                - name: protocol
+                                  type:
+                                    scalar: string
+                                - name: scheme
+                                  type:
+                                    scalar: string
+                          - name: initialDelaySeconds
+                            type:
+                              scalar: numeric
+                          - name: periodSeconds
+                            type:
+                              scalar: numeric
+                          - name: successThreshold
+                            type:
+                              scalar: numeric
+                          - name: tcpSocket
+                            type:
+                              map:
+                                fields:
+                                - name: host
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: untyped
+                                    list:
+                                      elementType:
+                                        namedType: __untyped_atomic_
+                                      elementRelationship: atomic
+                                    map:
+                                      elementType:
+                                        namedType: __untyped_deduced_
+                                      elementRelationship: separable
+                          - name: terminationGracePeriodSeconds
+                            type:
+                              scalar: numeric
+                          - name: timeoutSeconds
+                            type:
+                              scalar: numeric
+                    - name: resizePolicy
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: resourceName
+                                type:
+                                  scalar: string
+                              - name: restartPolicy
+                                type:
+                                  scalar: string
+                          elementRelationship: atomic
+                    - name: resources
+                      type:
+                        map:
+                          fields:
+                          - name: claims
+                            type:
+                              list:
+                                elementType:
+                                  map:
+                                    fields:
+                                    - name: name
+                                      type:
+                                        scalar: string
+                                    - name: request
+                                      type:
+                                        scalar: string
+                                elementRelationship: associative
+                                keys:
+                                - name
+                          - name: limits
+                            type:
+                              scalar: untyped
+                              list:
+                                elementType:
+                                  namedType: __untyped_atomic_
+                                elementRelationship: atomic
+                              map:
+                                elementType:
+                                  namedType: __untyped_deduced_
+                                elementRelationship: separable
+                          - name: requests
+                            type:
+                              scalar: untyped
+                              list:
+                                elementType:
+                                  namedType: __untyped_atomic_
+                                elementRelationship: atomic
+                              map:
+                                elementType:
+                                  namedType: __untyped_deduced_
+                                elementRelationship: separable
+                    - name: restartPolicy
+                      type:
+                        scalar: string
+                    - name: restartPolicyRules
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: action
+                                type:
+                                  scalar: string
+                              - name: exitCodes
+                                type:
+                                  map:
+                                    fields:
+                                    - name: operator
+                                      type:
+                                        scalar: string
+                                    - name: values
+                                      type:
+                                        list:
+                                          elementType:
+                                            scalar: numeric
+                                          elementRelationship: associative
+                          elementRelationship: atomic
+                    - name: securityContext
+                      type:
+                        map:
+                          fields:
+                          - name: allowPrivilegeEscalation
+                            type:
+                              scalar: boolean
+                          - name: appArmorProfile
+                            type:
+                              map:
+                                fields:
+                                - name: localhostProfile
+                                  type:
+                                    scalar: string
+                                - name: type
+                                  type:
+                                    scalar: string
+                          - name: capabilities
+                            type:
+                              map:
+                                fields:
+                                - name: add
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                                - name: drop
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                          - name: privileged
+                            type:
+                              scalar: boolean
+                          - name: procMount
+                            type:
+                              scalar: string
+                          - name: readOnlyRootFilesystem
+                            type:
+                              scalar: boolean
+                          - name: runAsGroup
+                            type:
+                              scalar: numeric
+                          - name: runAsNonRoot
+                            type:
+                              scalar: boolean
+                          - name: runAsUser
+                            type:
+                              scalar: numeric
+                          - name: seLinuxOptions
+                            type:
+                              map:
+                                fields:
+                                - name: level
+                                  type:
+                                    scalar: string
+                                - name: role
+                                  type:
+                                    scalar: string
+                                - name: type
+                                  type:
+                                    scalar: string
+                                - name: user
+                                  type:
+                                    scalar: string
+                          - name: seccompProfile
+                            type:
+                              map:
+                                fields:
+                                - name: localhostProfile
+                                  type:
+                                    scalar: string
+                                - name: type
+                                  type:
+                                    scalar: string
+                          - name: windowsOptions
+                            type:
+                              map:
+                                fields:
+                                - name: gmsaCredentialSpec
+                                  type:
+                                    scalar: string
+                                - name: gmsaCredentialSpecName
+                                  type:
+                                    scalar: string
+                                - name: hostProcess
+                                  type:
+                                    scalar: boolean
+                                - name: runAsUserName
+                                  type:
+                                    scalar: string
+                    - name: startupProbe
+                      type:
+                        map:
+                          fields:
+                          - name: exec
+                            type:
+                              map:
+                                fields:
+                                - name: command
+                                  type:
+                                    list:
+                                      elementType:
+                                        scalar: string
+                                      elementRelationship: atomic
+                          - name: failureThreshold
+                            type:
+                              scalar: numeric
+                          - name: grpc
+                            type:
+                              map:
+                                fields:
+                                - name: mode
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: numeric
+                                - name: service
+                                  type:
+                                    scalar: string
+                          - name: httpGet
+                            type:
+                              map:
+                                fields:
+                                - name: host
+                                  type:
+                                    scalar: string
+                                - name: httpHeaders
+                                  type:
+                                    list:
+                                      elementType:
+                                        map:
+                                          fields:
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: value
+                                            type:
+                                              scalar: string
+                                      elementRelationship: atomic
+                                - name: path
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: untyped
+                                    list:
+                                      elementType:
+                                        namedType: __untyped_atomic_
+                                      elementRelationship: atomic
+                                    map:
+                                      elementType:
+                                        namedType: __untyped_deduced_
+                                      elementRelationship: separable
+                                - name: protocol
+                                  type:
+                                    scalar: string
+                                - name: scheme
+                                  type:
+                                    scalar: string
+                          - name: initialDelaySeconds
+                            type:
+                              scalar: numeric
+                          - name: periodSeconds
+                            type:
+                              scalar: numeric
+                          - name: successThreshold
+                            type:
+                              scalar: numeric
+                          - name: tcpSocket
+                            type:
+                              map:
+                                fields:
+                                - name: host
+                                  type:
+                                    scalar: string
+                                - name: port
+                                  type:
+                                    scalar: untyped
+                                    list:
+                                      elementType:
+                                        namedType: __untyped_atomic_
+                                      elementRelationship: atomic
+                                    map:
+                                      elementType:
+                                        namedType: __untyped_deduced_
+                                      elementRelationship: separable
+                          - name: terminationGracePeriodSeconds
+                            type:
+                              scalar: numeric
+                          - name: timeoutSeconds
+                            type:
+                              scalar: numeric
+                    - name: stdin
+                      type:
+                        scalar: boolean
+                    - name: stdinOnce
+                      type:
+                        scalar: boolean
+                    - name: terminationMessagePath
+                      type:
+                        scalar: string
+                    - name: terminationMessagePolicy
+                      type:
+                        scalar: string
+                    - name: tty
+                      type:
+                        scalar: boolean
+                    - name: volumeDevices
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: devicePath
+                                type:
+                                  scalar: string
+                              - name: name
+                                type:
+                                  scalar: string
+                          elementRelationship: associative
+                          keys:
+                          - devicePath
+                    - name: volumeMounts
+                      type:
+                        list:
+                          elementType:
+                            map:
+                              fields:
+                              - name: bindMountOptions
+                                type:
+                                  list:
+                                    elementType:
+                                      scalar: string
+                                    elementRelationship: associative
+                              - name: mountPath
+                                type:
+                                  scalar: string
+                              - name: mountPropagation
+                                type:
+                                  scalar: string
+                              - name: name
+                                type:
+                                  scalar: string
+                              - name: readOnly
+                                type:
+                                  scalar: boolean
+                              - name: recursiveReadOnly
+                                type:
+                                  scalar: string
+                              - name: subPath
+                                type:
+                                  scalar: string
+                              - name: subPathExpr
+                                type:
+                                  scalar: string
+                          elementRelationship: associative
+                          keys:
+                          - mountPath
+                    - name: workingDir
+                      type:
+                        scalar: string
+                elementRelationship: associative
+                keys:
+                - name
+          - name: lifecycle
+            type:
+              map:
+                fields:
+                - name: postStart
+                  type:
+                    map:
+                      fields:
+                      - name: exec
+                        type:
+                          map:
+                            fields:
+                            - name: command
+                              type:
+                                list:
+                                  elementType:
+                                    scalar: string
+                                  elementRelationship: atomic
+                      - name: httpGet
+                        type:
+                          map:
+                            fields:
+                            - name: host
+                              type:
+                                scalar: string
+                            - name: httpHeaders
+                              type:
+                                list:
+                                  elementType:
+                                    map:
+                                      fields:
+                                      - name: name
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: string
+                                  elementRelationship: atomic
+                            - name: path
+                              type:
+                                scalar: string
+                            - name: port
+                              type:
+                                scalar: untyped
+                                list:
+                                  elementType:
+                                    namedType: __untyped_atomic_
+                                  elementRelationship: atomic
+                                map:
+                                  elementType:
+                                    namedType: __untyped_deduced_
+                                  elementRelationship: separable
+                            - name: protocol
+                              type:
+                                scalar: string
+                            - name: scheme
+                              type:
+                                scalar: string
+                      - name: sleep
+                        type:
+                          map:
+                            fields:
+                            - name: seconds
+                              type:
+                                scalar: numeric
+                      - name: tcpSocket
+                        type:
+                          map:
+                            fields:
+                            - name: host
+                              type:
+                                scalar: string
+                            - name: port
+                              type:
+                                scalar: untyped
+                                list:
+                                  elementType:
+                                    namedType: __untyped_atomic_
+                                  elementRelationship: atomic
+                                map:
+                                  elementType:
+                                    namedType: __untyped_deduced_
+                                  elementRelationship: separable
+                - name: preStop
+                  type:
+                    map:
+                      fields:
+                      - name: exec
+                        type:
+                          map:
+                            fields:
+                            - name: command
+                              type:
+                                list:
+                                  elementType:
+                                    scalar: string
+                                  elementRelationship: atomic
+                      - name: httpGet
+                        type:
+                          map:
+                            fields:
+                            - name: host
+                              type:
+                                scalar: string
+                            - name: httpHeaders
+                              type:
+                                list:
+                                  elementType:
+                                    map:
+                                      fields:
+                                      - name: name
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: string
+                                  elementRelationship: atomic
+                            - name: path
+                              type:
+                                scalar: string
+                            - name: port
+                              type:
+                                scalar: untyped
+                                list:
+                                  elementType:
+                                    namedType: __untyped_atomic_
+                                  elementRelationship: atomic
+                                map:
+                                  elementType:
+                                    namedType: __untyped_deduced_
+                                  elementRelationship: separable
+                            - name: protocol
+                              type:
+                                scalar: string
+                            - name: scheme
+                              type:
+                                scalar: string
+                      - name: sleep
+                        type:
+                          map:
+                            fields:
+                            - name: seconds
+                              type:
+                                scalar: numeric
+                      - name: tcpSocket
+                        type:
+                          map:
+                            fields:
+                            - name: host
+                              type:
+                                scalar: string
+                            - name: port
+                              type:
+                                scalar: untyped
+                                list:
+                                  elementType:
+                                    namedType: __untyped_atomic_
+                                  elementRelationship: atomic
+                                map:
+                                  elementType:
+                                    namedType: __untyped_deduced_
+                                  elementRelationship: separable
+                - name: stopSignal
+                  type:
+                    scalar: string
           - name: livenessProbe
             type:
               map:
@@ -1222,9 +2782,124 @@ var schemaYAML = typed.YAMLObject(`types:
                 - name: timeoutSeconds
                   type:
                     scalar: numeric
+          - name: minReadySeconds
+            type:
+              scalar: numeric
+          - name: nodeSelector
+            type:
+              map:
+                elementType:
+                  scalar: string
+                elementRelationship: atomic
           - name: paused
             type:
               scalar: boolean
+          - name: podAnnotations
+            type:
+              map:
+                elementType:
+                  scalar: string
+          - name: podLabels
+            type:
+              map:
+                elementType:
+                  scalar: string
+          - name: podSecurityContext
+            type:
+              map:
+                fields:
+                - name: appArmorProfile
+                  type:
+                    map:
+                      fields:
+                      - name: localhostProfile
+                        type:
+                          scalar: string
+                      - name: type
+                        type:
+                          scalar: string
+                - name: fsGroup
+                  type:
+                    scalar: numeric
+                - name: fsGroupChangePolicy
+                  type:
+                    scalar: string
+                - name: runAsGroup
+                  type:
+                    scalar: numeric
+                - name: runAsNonRoot
+                  type:
+                    scalar: boolean
+                - name: runAsUser
+                  type:
+                    scalar: numeric
+                - name: seLinuxChangePolicy
+                  type:
+                    scalar: string
+                - name: seLinuxOptions
+                  type:
+                    map:
+                      fields:
+                      - name: level
+                        type:
+                          scalar: string
+                      - name: role
+                        type:
+                          scalar: string
+                      - name: type
+                        type:
+                          scalar: string
+                      - name: user
+                        type:
+                          scalar: string
+                - name: seccompProfile
+                  type:
+                    map:
+                      fields:
+                      - name: localhostProfile
+                        type:
+                          scalar: string
+                      - name: type
+                        type:
+                          scalar: string
+                - name: supplementalGroups
+                  type:
+                    list:
+                      elementType:
+                        scalar: numeric
+                      elementRelationship: atomic
+                - name: supplementalGroupsPolicy
+                  type:
+                    scalar: string
+                - name: sysctls
+                  type:
+                    list:
+                      elementType:
+                        map:
+                          fields:
+                          - name: name
+                            type:
+                              scalar: string
+                          - name: value
+                            type:
+                              scalar: string
+                      elementRelationship: atomic
+                - name: windowsOptions
+                  type:
+                    map:
+                      fields:
+                      - name: gmsaCredentialSpec
+                        type:
+                          scalar: string
+                      - name: gmsaCredentialSpecName
+                        type:
+                          scalar: string
+                      - name: hostProcess
+                        type:
+                          scalar: boolean
+                      - name: runAsUserName
+                        type:
+                          scalar: string
           - name: port
             type:
               scalar: numeric
@@ -1417,6 +3092,99 @@ var schemaYAML = typed.YAMLObject(`types:
                 - name: pathPrefix
                   type:
                     scalar: string
+          - name: securityContext
+            type:
+              map:
+                fields:
+                - name: allowPrivilegeEscalation
+                  type:
+                    scalar: boolean
+                - name: appArmorProfile
+                  type:
+                    map:
+                      fields:
+                      - name: localhostProfile
+                        type:
+                          scalar: string
+                      - name: type
+                        type:
+                          scalar: string
+                - name: capabilities
+                  type:
+                    map:
+                      fields:
+                      - name: add
+                        type:
+                          list:
+                            elementType:
+                              scalar: string
+                            elementRelationship: atomic
+                      - name: drop
+                        type:
+                          list:
+                            elementType:
+                              scalar: string
+                            elementRelationship: atomic
+                - name: privileged
+                  type:
+                    scalar: boolean
+                - name: procMount
+                  type:
+                    scalar: string
+                - name: readOnlyRootFilesystem
+                  type:
+                    scalar: boolean
+                - name: runAsGroup
+                  type:
+                    scalar: numeric
+                - name: runAsNonRoot
+                  type:
+                    scalar: boolean
+                - name: runAsUser
+                  type:
+                    scalar: numeric
+                - name: seLinuxOptions
+                  type:
+                    map:
+                      fields:
+                      - name: level
+                        type:
+                          scalar: string
+                      - name: role
+                        type:
+                          scalar: string
+                      - name: type
+                        type:
+                          scalar: string
+                      - name: user
+                        type:
+                          scalar: string
+                - name: seccompProfile
+                  type:
+                    map:
+                      fields:
+                      - name: localhostProfile
+                        type:
+                          scalar: string
+                      - name: type
+                        type:
+                          scalar: string
+                - name: windowsOptions
+                  type:
+                    map:
+                      fields:
+                      - name: gmsaCredentialSpec
+                        type:
+                          scalar: string
+                      - name: gmsaCredentialSpecName
+                        type:
+                          scalar: string
+                      - name: hostProcess
+                        type:
+                          scalar: boolean
+                      - name: runAsUserName
+                        type:
+                          scalar: string
           - name: selector
             type:
               map:
@@ -1488,6 +3256,9 @@ var schemaYAML = typed.YAMLObject(`types:
                         namedType: __untyped_deduced_
                 elementType:
                   namedType: __untyped_deduced_
+          - name: serviceAccountName
+            type:
+              scalar: string
           - name: serviceName
             type:
               scalar: string
@@ -1598,6 +3369,1125 @@ var schemaYAML = typed.YAMLObject(`types:
                 - name: timeoutSeconds
                   type:
                     scalar: numeric
+          - name: terminationGracePeriodSeconds
+            type:
+              scalar: numeric
+          - name: tolerations
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: effect
+                      type:
+                        scalar: string
+                    - name: key
+                      type:
+                        scalar: string
+                    - name: operator
+                      type:
+                        scalar: string
+                    - name: tolerationSeconds
+                      type:
+                        scalar: numeric
+                    - name: value
+                      type:
+                        scalar: string
+                elementRelationship: atomic
+          - name: topologySpreadConstraints
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: labelSelector
+                      type:
+                        map:
+                          fields:
+                          - name: matchExpressions
+                            type:
+                              list:
+                                elementType:
+                                  map:
+                                    fields:
+                                    - name: key
+                                      type:
+                                        scalar: string
+                                    - name: operator
+                                      type:
+                                        scalar: string
+                                    - name: values
+                                      type:
+                                        list:
+                                          elementType:
+                                            scalar: string
+                                          elementRelationship: atomic
+                                elementRelationship: atomic
+                          - name: matchLabels
+                            type:
+                              map:
+                                elementType:
+                                  scalar: string
+                          elementRelationship: atomic
+                    - name: matchLabelKeys
+                      type:
+                        list:
+                          elementType:
+                            scalar: string
+                          elementRelationship: atomic
+                    - name: maxSkew
+                      type:
+                        scalar: numeric
+                    - name: minDomains
+                      type:
+                        scalar: numeric
+                    - name: nodeAffinityPolicy
+                      type:
+                        scalar: string
+                    - name: nodeTaintsPolicy
+                      type:
+                        scalar: string
+                    - name: topologyKey
+                      type:
+                        scalar: string
+                    - name: whenUnsatisfiable
+                      type:
+                        scalar: string
+                elementRelationship: associative
+                keys:
+                - topologyKey
+                - whenUnsatisfiable
+          - name: volumeMounts
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: bindMountOptions
+                      type:
+                        list:
+                          elementType:
+                            scalar: string
+                          elementRelationship: associative
+                    - name: mountPath
+                      type:
+                        scalar: string
+                    - name: mountPropagation
+                      type:
+                        scalar: string
+                    - name: name
+                      type:
+                        scalar: string
+                    - name: readOnly
+                      type:
+                        scalar: boolean
+                    - name: recursiveReadOnly
+                      type:
+                        scalar: string
+                    - name: subPath
+                      type:
+                        scalar: string
+                    - name: subPathExpr
+                      type:
+                        scalar: string
+                elementRelationship: associative
+                keys:
+                - mountPath
+          - name: volumes
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: awsElasticBlockStore
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: partition
+                            type:
+                              scalar: numeric
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: volumeID
+                            type:
+                              scalar: string
+                    - name: azureDisk
+                      type:
+                        map:
+                          fields:
+                          - name: cachingMode
+                            type:
+                              scalar: string
+                          - name: diskName
+                            type:
+                              scalar: string
+                          - name: diskURI
+                            type:
+                              scalar: string
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: kind
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                    - name: azureFile
+                      type:
+                        map:
+                          fields:
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretName
+                            type:
+                              scalar: string
+                          - name: shareName
+                            type:
+                              scalar: string
+                    - name: cephfs
+                      type:
+                        map:
+                          fields:
+                          - name: monitors
+                            type:
+                              list:
+                                elementType:
+                                  scalar: string
+                                elementRelationship: atomic
+                          - name: path
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretFile
+                            type:
+                              scalar: string
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: user
+                            type:
+                              scalar: string
+                    - name: cinder
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: volumeID
+                            type:
+                              scalar: string
+                    - name: configMap
+                      type:
+                        map:
+                          fields:
+                          - name: defaultMode
+                            type:
+                              scalar: numeric
+                          - name: defaultUser
+                            type:
+                              scalar: numeric
+                          - name: items
+                            type:
+                              list:
+                                elementType:
+                                  map:
+                                    fields:
+                                    - name: key
+                                      type:
+                                        scalar: string
+                                    - name: mode
+                                      type:
+                                        scalar: numeric
+                                    - name: path
+                                      type:
+                                        scalar: string
+                                    - name: user
+                                      type:
+                                        scalar: numeric
+                                elementRelationship: atomic
+                          - name: name
+                            type:
+                              scalar: string
+                          - name: optional
+                            type:
+                              scalar: boolean
+                          elementRelationship: separable
+                    - name: csi
+                      type:
+                        map:
+                          fields:
+                          - name: driver
+                            type:
+                              scalar: string
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: nodePublishSecretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: volumeAttributes
+                            type:
+                              map:
+                                elementType:
+                                  scalar: string
+                    - name: downwardAPI
+                      type:
+                        map:
+                          fields:
+                          - name: defaultMode
+                            type:
+                              scalar: numeric
+                          - name: defaultUser
+                            type:
+                              scalar: numeric
+                          - name: items
+                            type:
+                              list:
+                                elementType:
+                                  map:
+                                    fields:
+                                    - name: fieldRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: apiVersion
+                                            type:
+                                              scalar: string
+                                          - name: fieldPath
+                                            type:
+                                              scalar: string
+                                          elementRelationship: atomic
+                                    - name: mode
+                                      type:
+                                        scalar: numeric
+                                    - name: path
+                                      type:
+                                        scalar: string
+                                    - name: resourceFieldRef
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: containerName
+                                            type:
+                                              scalar: string
+                                          - name: divisor
+                                            type:
+                                              scalar: untyped
+                                              list:
+                                                elementType:
+                                                  namedType: __untyped_atomic_
+                                                elementRelationship: atomic
+                                              map:
+                                                elementType:
+                                                  namedType: __untyped_deduced_
+                                                elementRelationship: separable
+                                          - name: resource
+                                            type:
+                                              scalar: string
+                                          elementRelationship: atomic
+                                    - name: user
+                                      type:
+                                        scalar: numeric
+                                elementRelationship: atomic
+                    - name: emptyDir
+                      type:
+                        map:
+                          fields:
+                          - name: medium
+                            type:
+                              scalar: string
+                          - name: mode
+                            type:
+                              scalar: numeric
+                          - name: sizeLimit
+                            type:
+                              scalar: untyped
+                              list:
+                                elementType:
+                                  namedType: __untyped_atomic_
+                                elementRelationship: atomic
+                              map:
+                                elementType:
+                                  namedType: __untyped_deduced_
+                                elementRelationship: separable
+                    - name: ephemeral
+                      type:
+                        map:
+                          fields:
+                          - name: volumeClaimTemplate
+                            type:
+                              map:
+                                fields:
+                                - name: metadata
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: annotations
+                                        type:
+                                          map:
+                                            elementType:
+                                              scalar: string
+                                      - name: labels
+                                        type:
+                                          map:
+                                            elementType:
+                                              scalar: string
+                                - name: spec
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: accessModes
+                                        type:
+                                          list:
+                                            elementType:
+                                              scalar: string
+                                            elementRelationship: atomic
+                                      - name: dataSource
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: apiGroup
+                                              type:
+                                                scalar: string
+                                            - name: kind
+                                              type:
+                                                scalar: string
+                                            - name: name
+                                              type:
+                                                scalar: string
+                                            elementRelationship: atomic
+                                      - name: dataSourceRef
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: apiGroup
+                                              type:
+                                                scalar: string
+                                            - name: kind
+                                              type:
+                                                scalar: string
+                                            - name: name
+                                              type:
+                                                scalar: string
+                                            - name: namespace
+                                              type:
+                                                scalar: string
+                                      - name: resources
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: limits
+                                              type:
+                                                scalar: untyped
+                                                list:
+                                                  elementType:
+                                                    namedType: __untyped_atomic_
+                                                  elementRelationship: atomic
+                                                map:
+                                                  elementType:
+                                                    namedType: __untyped_deduced_
+                                                  elementRelationship: separable
+                                            - name: requests
+                                              type:
+                                                scalar: untyped
+                                                list:
+                                                  elementType:
+                                                    namedType: __untyped_atomic_
+                                                  elementRelationship: atomic
+                                                map:
+                                                  elementType:
+                                                    namedType: __untyped_deduced_
+                                                  elementRelationship: separable
+                                      - name: selector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                      - name: storageClassName
+                                        type:
+                                          scalar: string
+                                      - name: volumeAttributesClassName
+                                        type:
+                                          scalar: string
+                                      - name: volumeMode
+                                        type:
+                                          scalar: string
+                                      - name: volumeName
+                                        type:
+                                          scalar: string
+                    - name: fc
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: lun
+                            type:
+                              scalar: numeric
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: targetWWNs
+                            type:
+                              list:
+                                elementType:
+                                  scalar: string
+                                elementRelationship: atomic
+                          - name: wwids
+                            type:
+                              list:
+                                elementType:
+                                  scalar: string
+                                elementRelationship: atomic
+                    - name: flexVolume
+                      type:
+                        map:
+                          fields:
+                          - name: driver
+                            type:
+                              scalar: string
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: options
+                            type:
+                              map:
+                                elementType:
+                                  scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                    - name: flocker
+                      type:
+                        map:
+                          fields:
+                          - name: datasetName
+                            type:
+                              scalar: string
+                          - name: datasetUUID
+                            type:
+                              scalar: string
+                    - name: gcePersistentDisk
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: partition
+                            type:
+                              scalar: numeric
+                          - name: pdName
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                    - name: gitRepo
+                      type:
+                        map:
+                          fields:
+                          - name: directory
+                            type:
+                              scalar: string
+                          - name: repository
+                            type:
+                              scalar: string
+                          - name: revision
+                            type:
+                              scalar: string
+                    - name: glusterfs
+                      type:
+                        map:
+                          fields:
+                          - name: endpoints
+                            type:
+                              scalar: string
+                          - name: path
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                    - name: hostPath
+                      type:
+                        map:
+                          fields:
+                          - name: path
+                            type:
+                              scalar: string
+                          - name: type
+                            type:
+                              scalar: string
+                    - name: image
+                      type:
+                        map:
+                          fields:
+                          - name: pullPolicy
+                            type:
+                              scalar: string
+                          - name: reference
+                            type:
+                              scalar: string
+                    - name: iscsi
+                      type:
+                        map:
+                          fields:
+                          - name: chapAuthDiscovery
+                            type:
+                              scalar: boolean
+                          - name: chapAuthSession
+                            type:
+                              scalar: boolean
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: initiatorName
+                            type:
+                              scalar: string
+                          - name: iqn
+                            type:
+                              scalar: string
+                          - name: iscsiInterface
+                            type:
+                              scalar: string
+                          - name: lun
+                            type:
+                              scalar: numeric
+                          - name: portals
+                            type:
+                              list:
+                                elementType:
+                                  scalar: string
+                                elementRelationship: atomic
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: targetPortal
+                            type:
+                              scalar: string
+                    - name: name
+                      type:
+                        scalar: string
+                    - name: nfs
+                      type:
+                        map:
+                          fields:
+                          - name: path
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: server
+                            type:
+                              scalar: string
+                    - name: persistentVolumeClaim
+                      type:
+                        map:
+                          fields:
+                          - name: claimName
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                    - name: photonPersistentDisk
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: pdID
+                            type:
+                              scalar: string
+                    - name: portworxVolume
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: volumeID
+                            type:
+                              scalar: string
+                    - name: projected
+                      type:
+                        map:
+                          fields:
+                          - name: defaultMode
+                            type:
+                              scalar: numeric
+                          - name: defaultUser
+                            type:
+                              scalar: numeric
+                          - name: sources
+                            type:
+                              list:
+                                elementType:
+                                  map:
+                                    fields:
+                                    - name: clusterTrustBundle
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: labelSelector
+                                            type:
+                                              map:
+                                                fields:
+                                                - name: matchExpressions
+                                                  type:
+                                                    list:
+                                                      elementType:
+                                                        map:
+                                                          fields:
+                                                          - name: key
+                                                            type:
+                                                              scalar: string
+                                                          - name: operator
+                                                            type:
+                                                              scalar: string
+                                                          - name: values
+                                                            type:
+                                                              list:
+                                                                elementType:
+                                                                  scalar: string
+                                                                elementRelationship: atomic
+                                                      elementRelationship: atomic
+                                                - name: matchLabels
+                                                  type:
+                                                    map:
+                                                      elementType:
+                                                        scalar: string
+                                                elementRelationship: atomic
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: optional
+                                            type:
+                                              scalar: boolean
+                                          - name: path
+                                            type:
+                                              scalar: string
+                                          - name: signerName
+                                            type:
+                                              scalar: string
+                                          - name: user
+                                            type:
+                                              scalar: numeric
+                                    - name: configMap
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: items
+                                            type:
+                                              list:
+                                                elementType:
+                                                  map:
+                                                    fields:
+                                                    - name: key
+                                                      type:
+                                                        scalar: string
+                                                    - name: mode
+                                                      type:
+                                                        scalar: numeric
+                                                    - name: path
+                                                      type:
+                                                        scalar: string
+                                                    - name: user
+                                                      type:
+                                                        scalar: numeric
+                                                elementRelationship: atomic
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: optional
+                                            type:
+                                              scalar: boolean
+                                          elementRelationship: atomic
+                                    - name: downwardAPI
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: items
+                                            type:
+                                              list:
+                                                elementType:
+                                                  map:
+                                                    fields:
+                                                    - name: fieldRef
+                                                      type:
+                                                        map:
+                                                          fields:
+                                                          - name: apiVersion
+                                                            type:
+                                                              scalar: string
+                                                          - name: fieldPath
+                                                            type:
+                                                              scalar: string
+                                                          elementRelationship: atomic
+                                                    - name: mode
+                                                      type:
+                                                        scalar: numeric
+                                                    - name: path
+                                                      type:
+                                                        scalar: string
+                                                    - name: resourceFieldRef
+                                                      type:
+                                                        map:
+                                                          fields:
+                                                          - name: containerName
+                                                            type:
+                                                              scalar: string
+                                                          - name: divisor
+                                                            type:
+                                                              scalar: untyped
+                                                              list:
+                                                                elementType:
+                                                                  namedType: __untyped_atomic_
+                                                                elementRelationship: atomic
+                                                              map:
+                                                                elementType:
+                                                                  namedType: __untyped_deduced_
+                                                                elementRelationship: separable
+                                                          - name: resource
+                                                            type:
+                                                              scalar: string
+                                                          elementRelationship: atomic
+                                                    - name: user
+                                                      type:
+                                                        scalar: numeric
+                                                elementRelationship: atomic
+                                    - name: podCertificate
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: certificateChainPath
+                                            type:
+                                              scalar: string
+                                          - name: credentialBundlePath
+                                            type:
+                                              scalar: string
+                                          - name: keyPath
+                                            type:
+                                              scalar: string
+                                          - name: keyType
+                                            type:
+                                              scalar: string
+                                          - name: maxExpirationSeconds
+                                            type:
+                                              scalar: numeric
+                                          - name: signerName
+                                            type:
+                                              scalar: string
+                                          - name: user
+                                            type:
+                                              scalar: numeric
+                                          - name: userAnnotations
+                                            type:
+                                              map:
+                                                elementType:
+                                                  scalar: string
+                                    - name: secret
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: items
+                                            type:
+                                              list:
+                                                elementType:
+                                                  map:
+                                                    fields:
+                                                    - name: key
+                                                      type:
+                                                        scalar: string
+                                                    - name: mode
+                                                      type:
+                                                        scalar: numeric
+                                                    - name: path
+                                                      type:
+                                                        scalar: string
+                                                    - name: user
+                                                      type:
+                                                        scalar: numeric
+                                                elementRelationship: atomic
+                                          - name: name
+                                            type:
+                                              scalar: string
+                                          - name: optional
+                                            type:
+                                              scalar: boolean
+                                          elementRelationship: atomic
+                                    - name: serviceAccountToken
+                                      type:
+                                        map:
+                                          fields:
+                                          - name: audience
+                                            type:
+                                              scalar: string
+                                          - name: expirationSeconds
+                                            type:
+                                              scalar: numeric
+                                          - name: path
+                                            type:
+                                              scalar: string
+                                          - name: user
+                                            type:
+                                              scalar: numeric
+                                elementRelationship: atomic
+                    - name: quobyte
+                      type:
+                        map:
+                          fields:
+                          - name: group
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: registry
+                            type:
+                              scalar: string
+                          - name: tenant
+                            type:
+                              scalar: string
+                          - name: user
+                            type:
+                              scalar: string
+                          - name: volume
+                            type:
+                              scalar: string
+                    - name: rbd
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: image
+                            type:
+                              scalar: string
+                          - name: keyring
+                            type:
+                              scalar: string
+                          - name: monitors
+                            type:
+                              list:
+                                elementType:
+                                  scalar: string
+                                elementRelationship: atomic
+                          - name: pool
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: user
+                            type:
+                              scalar: string
+                    - name: scaleIO
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: gateway
+                            type:
+                              scalar: string
+                          - name: protectionDomain
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: sslEnabled
+                            type:
+                              scalar: boolean
+                          - name: storageMode
+                            type:
+                              scalar: string
+                          - name: storagePool
+                            type:
+                              scalar: string
+                          - name: system
+                            type:
+                              scalar: string
+                          - name: volumeName
+                            type:
+                              scalar: string
+                    - name: secret
+                      type:
+                        map:
+                          fields:
+                          - name: defaultMode
+                            type:
+                              scalar: numeric
+                          - name: defaultUser
+                            type:
+                              scalar: numeric
+                          - name: items
+                            type:
+                              list:
+                                elementType:
+                                  map:
+                                    fields:
+                                    - name: key
+                                      type:
+                                        scalar: string
+                                    - name: mode
+                                      type:
+                                        scalar: numeric
+                                    - name: path
+                                      type:
+                                        scalar: string
+                                    - name: user
+                                      type:
+                                        scalar: numeric
+                                elementRelationship: atomic
+                          - name: optional
+                            type:
+                              scalar: boolean
+                          - name: secretName
+                            type:
+                              scalar: string
+                    - name: storageos
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: readOnly
+                            type:
+                              scalar: boolean
+                          - name: secretRef
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                elementRelationship: atomic
+                          - name: volumeName
+                            type:
+                              scalar: string
+                          - name: volumeNamespace
+                            type:
+                              scalar: string
+                    - name: vsphereVolume
+                      type:
+                        map:
+                          fields:
+                          - name: fsType
+                            type:
+                              scalar: string
+                          - name: storagePolicyID
+                            type:
+                              scalar: string
+                          - name: storagePolicyName
+                            type:
+                              scalar: string
+                          - name: volumePath
+                            type:
+                              scalar: string
+                elementRelationship: associative
+                keys:
+                - name
     - name: status
       type:
         map:

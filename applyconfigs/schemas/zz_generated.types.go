@@ -1254,7 +1254,139 @@ var types = []schema.TypeDef{
 		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 		{Name: "metadata", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_ObjectMeta}},
 		{Name: "spec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+			{Name: "affinity", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "nodeAffinity", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "preferredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "preference", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "matchFields", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "weight", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+					{Name: "requiredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "nodeSelectorTerms", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "matchFields", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+						}, ElementRelationship: "atomic"}}}, ElementRelationship: "atomic"}}}},
+					}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "podAffinity", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "preferredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "podAffinityTerm", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "labelSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "matchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "mismatchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "namespaceSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "namespaces", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "topologyKey", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}},
+						{Name: "weight", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+					{Name: "requiredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "labelSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "matchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "mismatchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "namespaceSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "namespaces", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "topologyKey", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "podAntiAffinity", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "preferredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "podAffinityTerm", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "labelSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "matchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "mismatchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "namespaceSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "namespaces", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "topologyKey", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}},
+						{Name: "weight", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+					{Name: "requiredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "labelSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "matchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "mismatchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "namespaceSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "namespaces", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "topologyKey", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+				}}}}},
+			}}}}},
 			{Name: "args", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+			{Name: "automountServiceAccountToken", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
 			{Name: "autoscaling", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "behavior", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "scaleDown", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1498,6 +1630,329 @@ var types = []schema.TypeDef{
 			{Name: "expose", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "image", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "imagePullPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			{Name: "imagePullSecrets", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}, ElementRelationship: "atomic"}}}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+			{Name: "initContainers", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "args", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+				{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+				{Name: "env", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "valueFrom", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "configMapKeyRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "fieldRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "fieldPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "fileKeyRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+							{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "volumeName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "resourceFieldRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "containerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "divisor", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "resource", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "secretKeyRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+						}, ElementRelationship: "atomic"}}}},
+					}}}}},
+				}}}}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+				{Name: "envFrom", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "configMapRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "prefix", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					}, ElementRelationship: "atomic"}}}},
+				}}}}, ElementRelationship: "atomic"}}}},
+				{Name: "image", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "imagePullPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "lifecycle", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "postStart", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						}}}}},
+						{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}},
+						{Name: "sleep", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "seconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						}}}}},
+						{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "preStop", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						}}}}},
+						{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}},
+						{Name: "sleep", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "seconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						}}}}},
+						{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "stopSignal", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "livenessProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}},
+					{Name: "failureThreshold", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "grpc", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "service", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "initialDelaySeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "periodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "successThreshold", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+					{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				}}}}},
+				{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "ports", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "containerPort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "hostIP", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "hostPort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: "TCP"},
+				}}}}, ElementRelationship: "associative", Keys: []string{"containerPort", "protocol"}}}}},
+				{Name: "readinessProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}},
+					{Name: "failureThreshold", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "grpc", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "service", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "initialDelaySeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "periodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "successThreshold", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+					{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				}}}}},
+				{Name: "resizePolicy", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "resourceName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "restartPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}, ElementRelationship: "atomic"}}}},
+				{Name: "resources", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "claims", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "request", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+					{Name: "limits", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					{Name: "requests", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+				}}}}},
+				{Name: "restartPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "restartPolicyRules", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "action", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "exitCodes", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, ElementRelationship: "associative"}}}},
+					}}}}},
+				}}}}, ElementRelationship: "atomic"}}}},
+				{Name: "securityContext", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "allowPrivilegeEscalation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "appArmorProfile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "localhostProfile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "capabilities", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "add", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+						{Name: "drop", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}},
+					{Name: "privileged", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "procMount", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnlyRootFilesystem", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "runAsGroup", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "runAsNonRoot", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "runAsUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "seLinuxOptions", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "level", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "role", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "seccompProfile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "localhostProfile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "windowsOptions", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "gmsaCredentialSpec", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "gmsaCredentialSpecName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "hostProcess", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+						{Name: "runAsUserName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+				}}}}},
+				{Name: "startupProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}},
+					{Name: "failureThreshold", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "grpc", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "service", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "initialDelaySeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "periodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "successThreshold", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+					{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				}}}}},
+				{Name: "stdin", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "stdinOnce", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "terminationMessagePath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "terminationMessagePolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "tty", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "volumeDevices", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "devicePath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}, ElementRelationship: "associative", Keys: []string{"devicePath"}}}}},
+				{Name: "volumeMounts", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "bindMountOptions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+					{Name: "mountPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "mountPropagation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "recursiveReadOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "subPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "subPathExpr", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}, ElementRelationship: "associative", Keys: []string{"mountPath"}}}}},
+				{Name: "workingDir", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+			{Name: "lifecycle", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "postStart", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}},
+					{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "sleep", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "seconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}},
+					{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+				}}}}},
+				{Name: "preStop", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}},
+					{Name: "httpGet", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "httpHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}}}}},
+					{Name: "sleep", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "seconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}},
+					{Name: "tcpSocket", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "host", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+				}}}}},
+				{Name: "stopSignal", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}},
 			{Name: "livenessProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
@@ -1529,7 +1984,45 @@ var types = []schema.TypeDef{
 				{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 				{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			}}}}},
+			{Name: "minReadySeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			{Name: "nodeSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
 			{Name: "paused", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+			{Name: "podAnnotations", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+			{Name: "podLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+			{Name: "podSecurityContext", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "appArmorProfile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "localhostProfile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "fsGroup", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "fsGroupChangePolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "runAsGroup", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "runAsNonRoot", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "runAsUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "seLinuxChangePolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "seLinuxOptions", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "level", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "role", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "seccompProfile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "localhostProfile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "supplementalGroups", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, ElementRelationship: "atomic"}}}},
+				{Name: "supplementalGroupsPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "sysctls", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}, ElementRelationship: "atomic"}}}},
+				{Name: "windowsOptions", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "gmsaCredentialSpec", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "gmsaCredentialSpecName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "hostProcess", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "runAsUserName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+			}}}}},
 			{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "portName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "readinessProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1584,6 +2077,39 @@ var types = []schema.TypeDef{
 				}}}}, ElementRelationship: "atomic"}}}},
 				{Name: "pathPrefix", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			}}}}},
+			{Name: "securityContext", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "allowPrivilegeEscalation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "appArmorProfile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "localhostProfile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "capabilities", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "add", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					{Name: "drop", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "privileged", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "procMount", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "readOnlyRootFilesystem", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "runAsGroup", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "runAsNonRoot", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "runAsUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "seLinuxOptions", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "level", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "role", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "seccompProfile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "localhostProfile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "windowsOptions", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "gmsaCredentialSpec", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "gmsaCredentialSpecName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "hostProcess", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "runAsUserName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+			}}}}},
 			{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
@@ -1601,6 +2127,7 @@ var types = []schema.TypeDef{
 					}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}, ElementRelationship: "associative", Keys: []string{"port", "protocol"}}}}},
 				}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
 			}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
+			{Name: "serviceAccountName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "serviceName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "servicePort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "startupProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1634,6 +2161,374 @@ var types = []schema.TypeDef{
 				{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 				{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			}}}}},
+			{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			{Name: "tolerations", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "effect", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "tolerationSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}, ElementRelationship: "atomic"}}}},
+			{Name: "topologySpreadConstraints", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "labelSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+					{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+				}, ElementRelationship: "atomic"}}}},
+				{Name: "matchLabelKeys", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+				{Name: "maxSkew", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "minDomains", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "nodeAffinityPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "nodeTaintsPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "topologyKey", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "whenUnsatisfiable", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}, ElementRelationship: "associative", Keys: []string{"topologyKey", "whenUnsatisfiable"}}}}},
+			{Name: "volumeMounts", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "bindMountOptions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+				{Name: "mountPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "mountPropagation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				{Name: "recursiveReadOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "subPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "subPathExpr", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}, ElementRelationship: "associative", Keys: []string{"mountPath"}}}}},
+			{Name: "volumes", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "awsElasticBlockStore", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "partition", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "volumeID", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "azureDisk", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "cachingMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "diskName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "diskURI", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				}}}}},
+				{Name: "azureFile", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "shareName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "cephfs", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "monitors", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretFile", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "cinder", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "volumeID", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "configMap", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "defaultMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "defaultUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "items", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				}, ElementRelationship: "separable"}}}},
+				{Name: "csi", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "driver", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "nodePublishSecretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "volumeAttributes", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+				}}}}},
+				{Name: "downwardAPI", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "defaultMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "defaultUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "items", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "fieldRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "fieldPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "resourceFieldRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "containerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "divisor", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "resource", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "emptyDir", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "medium", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "sizeLimit", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+				}}}}},
+				{Name: "ephemeral", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "volumeClaimTemplate", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "metadata", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "annotations", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							{Name: "labels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+						}}}}},
+						{Name: "spec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "accessModes", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+							{Name: "dataSource", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "apiGroup", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "dataSourceRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "apiGroup", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "namespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							}}}}},
+							{Name: "resources", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "limits", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+								{Name: "requests", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							}}}}},
+							{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "storageClassName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "volumeAttributesClassName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "volumeMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "volumeName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}},
+					}}}}},
+				}}}}},
+				{Name: "fc", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "lun", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "targetWWNs", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					{Name: "wwids", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "flexVolume", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "driver", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "options", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "flocker", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "datasetName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "datasetUUID", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "gcePersistentDisk", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "partition", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "pdName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				}}}}},
+				{Name: "gitRepo", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "directory", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "repository", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "revision", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "glusterfs", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "endpoints", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				}}}}},
+				{Name: "hostPath", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "image", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "pullPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "reference", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "iscsi", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "chapAuthDiscovery", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "chapAuthSession", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "initiatorName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "iqn", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "iscsiInterface", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "lun", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "portals", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "targetPortal", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "nfs", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "server", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "persistentVolumeClaim", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "claimName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+				}}}}},
+				{Name: "photonPersistentDisk", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "pdID", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "portworxVolume", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "volumeID", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "projected", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "defaultMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "defaultUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "sources", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "clusterTrustBundle", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "labelSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+							{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "signerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						}}}}},
+						{Name: "configMap", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "items", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+								{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "downwardAPI", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "items", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "fieldRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "fieldPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								}, ElementRelationship: "atomic"}}}},
+								{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+								{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "resourceFieldRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "containerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "divisor", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+									{Name: "resource", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								}, ElementRelationship: "atomic"}}}},
+								{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+						}}}}},
+						{Name: "podCertificate", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "certificateChainPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "credentialBundlePath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "keyPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "keyType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "maxExpirationSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "signerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "userAnnotations", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+						}}}}},
+						{Name: "secret", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "items", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+								{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+								{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							}}}}, ElementRelationship: "atomic"}}}},
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+						}, ElementRelationship: "atomic"}}}},
+						{Name: "serviceAccountToken", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "audience", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "expirationSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						}}}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+				}}}}},
+				{Name: "quobyte", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "group", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "registry", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "tenant", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "volume", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "rbd", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "image", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "keyring", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "monitors", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+					{Name: "pool", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "scaleIO", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "gateway", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "protectionDomain", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "sslEnabled", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "storageMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "storagePool", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "system", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "volumeName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "secret", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "defaultMode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "defaultUser", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "items", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "mode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "user", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					}}}}, ElementRelationship: "atomic"}}}},
+					{Name: "optional", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "storageos", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "readOnly", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+					{Name: "secretRef", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					}, ElementRelationship: "atomic"}}}},
+					{Name: "volumeName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "volumeNamespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+				{Name: "vsphereVolume", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "storagePolicyID", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "storagePolicyName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "volumePath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}},
+			}}}}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
 		}}}}},
 		{Name: "status", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 			{Name: "address", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},

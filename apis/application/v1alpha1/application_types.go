@@ -144,6 +144,96 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in ['HTTP', 'HTTPS', '']",message="spec.startupProbe.httpGet.scheme must be HTTP or HTTPS"
 	StartupProbe *corev1.Probe `json:"startupProbe,omitempty"`
 
+	// lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
+	// until the Service has stopped sending requests to it.
+	// +optional
+	Lifecycle *corev1.Lifecycle `json:"lifecycle,omitempty"`
+
+	// securityContext holds the security settings of the main container. They take precedence over podSecurityContext.
+	// +optional
+	SecurityContext *corev1.SecurityContext `json:"securityContext,omitempty"`
+
+	// volumeMounts mounts volumes of the pod into the main container.
+	// +optional
+	// +listType=map
+	// +listMapKey=mountPath
+	VolumeMounts []corev1.VolumeMount `json:"volumeMounts,omitempty"`
+
+	// volumes lists the volumes that the containers can mount. See `kubectl explain pod.spec.volumes` for details.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	Volumes []corev1.Volume `json:"volumes,omitempty"`
+
+	// initContainers run in order before the main container starts. One with restartPolicy Always is a sidecar, which
+	// keeps running. See `kubectl explain pod.spec.initContainers` for details.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	InitContainers []Container `json:"initContainers,omitempty"`
+
+	// serviceAccountName names the ServiceAccount that the pods run as. The operator does not create it, and rejects its
+	// own ServiceAccount.
+	// +optional
+	ServiceAccountName string `json:"serviceAccountName,omitempty"`
+
+	// automountServiceAccountToken specifies whether the pods get an API token for their ServiceAccount. If unset, the
+	// ServiceAccount's setting applies.
+	// +optional
+	AutomountServiceAccountToken *bool `json:"automountServiceAccountToken,omitempty"`
+
+	// imagePullSecrets names the Secrets that hold the credentials for private registries.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	ImagePullSecrets []corev1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
+
+	// podLabels are added to the pods. They can override the operator's app.kubernetes.io labels, but not the labels of
+	// the selector. Changing them replaces the pods.
+	// +optional
+	PodLabels StringMap `json:"podLabels,omitempty"`
+
+	// podAnnotations are added to the pods. Changing them replaces the pods.
+	// +optional
+	PodAnnotations StringMap `json:"podAnnotations,omitempty"`
+
+	// podSecurityContext holds the security settings of the pod, which apply to all of its containers.
+	// +optional
+	PodSecurityContext *corev1.PodSecurityContext `json:"podSecurityContext,omitempty"`
+
+	// nodeSelector restricts the pods to the nodes that have all of these labels.
+	// +optional
+	NodeSelector NodeSelector `json:"nodeSelector,omitempty"`
+
+	// tolerations allow the pods to run on nodes with matching taints.
+	// +optional
+	// +listType=atomic
+	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
+
+	// affinity attracts the pods to certain nodes or pods, or keeps them away from other pods. See
+	// `kubectl explain pod.spec.affinity` for details.
+	// +optional
+	Affinity *corev1.Affinity `json:"affinity,omitempty"`
+
+	// topologySpreadConstraints spread the pods over zones, nodes or other topology domains.
+	// +optional
+	// +listType=map
+	// +listMapKey=topologyKey
+	// +listMapKey=whenUnsatisfiable
+	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
+
+	// terminationGracePeriodSeconds is the time that a pod gets to stop, including its preStop hooks, before it is
+	// killed. Defaults to 30.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
+
+	// minReadySeconds is the time for which a new pod must be ready before it counts as available, and a rollout
+	// continues. 0, the default, counts as unset.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	MinReadySeconds int32 `json:"minReadySeconds,omitempty"`
+
 	// replicas is the number of pods; 0 stops the program. If unset, the operator does not own the Deployment's replica
 	// count, so an autoscaler or `kubectl scale` can set it.
 	// +optional
@@ -229,7 +319,7 @@ type ApplicationSpec struct {
 	//         spec:
 	//           containers:
 	//           - name: app
-	//             securityContext: {runAsNonRoot: true}
+	//             workingDir: /srv
 	//           - name: proxy
 	//             image: envoy:1.34
 	//

@@ -1,5 +1,5 @@
-# Additions to the schemas of spec.deployment, spec.service and spec.selector, by field name. `make generate` merges them
-# into the CustomResourceDefinition.
+# Additions to the schemas of spec.deployment, spec.service and some short fields, by field name. `make generate` merges
+# them into the CustomResourceDefinition.
 #
 # For the partial objects, only the keyed lists are described. The API server then merges these lists item by item, so
 # that several managers of one Application can own different items of one list. It stores all other content without
@@ -144,3 +144,34 @@ selector:
       additionalProperties:
         maxLength: 63
         pattern: ^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$
+
+volumes:
+  items:
+    properties:
+      configMap: # controller-gen takes "atomic" from the embedded reference, unlike the schema of a pod
+        x-kubernetes-map-type: granular
+      csi:
+        properties:
+          # The Go types of these maps would decode a null value as an empty string. If the values are not nullable, the
+          # API server drops the key instead, or rejects it in a Server-Side Apply.
+          volumeAttributes: &strings
+            type: object
+            additionalProperties: {type: string, nullable: false}
+      flexVolume:
+        properties:
+          options: *strings
+      ephemeral:
+        properties:
+          volumeClaimTemplate:
+            properties:
+              metadata: # controller-gen emits no properties for nested metadata
+                properties:
+                  labels: *strings
+                  annotations: *strings
+
+# The Go type defaults the name to an empty string, which cannot identify an item.
+imagePullSecrets:
+  items:
+    required: [name]
+    properties:
+      name: {minLength: 1, description: name is the name of a Secret in the Application's namespace.}

@@ -16,6 +16,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
+const crdFile = "../../../deploy/crd/application.mycompany.io_applications.yaml"
+
 // crd validates objects with the API server's own code: against the schema of the CustomResourceDefinition, and then
 // against its CEL rules.
 type crd struct {
@@ -26,7 +28,7 @@ type crd struct {
 
 func readCRD(t *testing.T) *crd {
 	t.Helper()
-	encoded, err := os.ReadFile("../../../deploy/crd/application.mycompany.io_applications.yaml")
+	encoded, err := os.ReadFile(crdFile)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,6 +42,48 @@ type ApplicationSpecApplyConfiguration struct {
 	ReadinessProbe *corev1.ProbeApplyConfiguration `json:"readinessProbe,omitempty"`
 	// startupProbe delays the other probes until it succeeds.
 	StartupProbe *corev1.ProbeApplyConfiguration `json:"startupProbe,omitempty"`
+	// lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
+	// until the Service has stopped sending requests to it.
+	Lifecycle *corev1.LifecycleApplyConfiguration `json:"lifecycle,omitempty"`
+	// securityContext holds the security settings of the main container. They take precedence over podSecurityContext.
+	SecurityContext *corev1.SecurityContextApplyConfiguration `json:"securityContext,omitempty"`
+	// volumeMounts mounts volumes of the pod into the main container.
+	VolumeMounts []corev1.VolumeMountApplyConfiguration `json:"volumeMounts,omitempty"`
+	// volumes lists the volumes that the containers can mount. See `kubectl explain pod.spec.volumes` for details.
+	Volumes []corev1.VolumeApplyConfiguration `json:"volumes,omitempty"`
+	// initContainers run in order before the main container starts. One with restartPolicy Always is a sidecar, which
+	// keeps running. See `kubectl explain pod.spec.initContainers` for details.
+	InitContainers []ContainerApplyConfiguration `json:"initContainers,omitempty"`
+	// serviceAccountName names the ServiceAccount that the pods run as. The operator does not create it, and rejects its
+	// own ServiceAccount.
+	ServiceAccountName *string `json:"serviceAccountName,omitempty"`
+	// automountServiceAccountToken specifies whether the pods get an API token for their ServiceAccount. If unset, the
+	// ServiceAccount's setting applies.
+	AutomountServiceAccountToken *bool `json:"automountServiceAccountToken,omitempty"`
+	// imagePullSecrets names the Secrets that hold the credentials for private registries.
+	ImagePullSecrets []corev1.LocalObjectReferenceApplyConfiguration `json:"imagePullSecrets,omitempty"`
+	// podLabels are added to the pods. They can override the operator's app.kubernetes.io labels, but not the labels of
+	// the selector. Changing them replaces the pods.
+	PodLabels *applicationv1alpha1.StringMap `json:"podLabels,omitempty"`
+	// podAnnotations are added to the pods. Changing them replaces the pods.
+	PodAnnotations *applicationv1alpha1.StringMap `json:"podAnnotations,omitempty"`
+	// podSecurityContext holds the security settings of the pod, which apply to all of its containers.
+	PodSecurityContext *corev1.PodSecurityContextApplyConfiguration `json:"podSecurityContext,omitempty"`
+	// nodeSelector restricts the pods to the nodes that have all of these labels.
+	NodeSelector *applicationv1alpha1.NodeSelector `json:"nodeSelector,omitempty"`
+	// tolerations allow the pods to run on nodes with matching taints.
+	Tolerations []corev1.TolerationApplyConfiguration `json:"tolerations,omitempty"`
+	// affinity attracts the pods to certain nodes or pods, or keeps them away from other pods. See
+	// `kubectl explain pod.spec.affinity` for details.
+	Affinity *corev1.AffinityApplyConfiguration `json:"affinity,omitempty"`
+	// topologySpreadConstraints spread the pods over zones, nodes or other topology domains.
+	TopologySpreadConstraints []corev1.TopologySpreadConstraintApplyConfiguration `json:"topologySpreadConstraints,omitempty"`
+	// terminationGracePeriodSeconds is the time that a pod gets to stop, including its preStop hooks, before it is
+	// killed. Defaults to 30.
+	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// minReadySeconds is the time for which a new pod must be ready before it counts as available, and a rollout
+	// continues. 0, the default, counts as unset.
+	MinReadySeconds *int32 `json:"minReadySeconds,omitempty"`
 	// replicas is the number of pods; 0 stops the program. If unset, the operator does not own the Deployment's replica
 	// count, so an autoscaler or `kubectl scale` can set it.
 	Replicas *int32 `json:"replicas,omitempty"`
@@ -92,7 +134,7 @@ type ApplicationSpecApplyConfiguration struct {
 	// spec:
 	// containers:
 	// - name: app
-	// securityContext: {runAsNonRoot: true}
+	// workingDir: /srv
 	// - name: proxy
 	// image: envoy:1.34
 	//
@@ -221,6 +263,172 @@ func (b *ApplicationSpecApplyConfiguration) WithReadinessProbe(value *corev1.Pro
 // If called multiple times, the StartupProbe field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithStartupProbe(value *corev1.ProbeApplyConfiguration) *ApplicationSpecApplyConfiguration {
 	b.StartupProbe = value
+	return b
+}
+
+// WithLifecycle sets the Lifecycle field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Lifecycle field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithLifecycle(value *corev1.LifecycleApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Lifecycle = value
+	return b
+}
+
+// WithSecurityContext sets the SecurityContext field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the SecurityContext field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithSecurityContext(value *corev1.SecurityContextApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.SecurityContext = value
+	return b
+}
+
+// WithVolumeMounts adds the given value to the VolumeMounts field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the VolumeMounts field.
+func (b *ApplicationSpecApplyConfiguration) WithVolumeMounts(values ...*corev1.VolumeMountApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithVolumeMounts")
+		}
+		b.VolumeMounts = append(b.VolumeMounts, *values[i])
+	}
+	return b
+}
+
+// WithVolumes adds the given value to the Volumes field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Volumes field.
+func (b *ApplicationSpecApplyConfiguration) WithVolumes(values ...*corev1.VolumeApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithVolumes")
+		}
+		b.Volumes = append(b.Volumes, *values[i])
+	}
+	return b
+}
+
+// WithInitContainers adds the given value to the InitContainers field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the InitContainers field.
+func (b *ApplicationSpecApplyConfiguration) WithInitContainers(values ...*ContainerApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithInitContainers")
+		}
+		b.InitContainers = append(b.InitContainers, *values[i])
+	}
+	return b
+}
+
+// WithServiceAccountName sets the ServiceAccountName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServiceAccountName field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithServiceAccountName(value string) *ApplicationSpecApplyConfiguration {
+	b.ServiceAccountName = &value
+	return b
+}
+
+// WithAutomountServiceAccountToken sets the AutomountServiceAccountToken field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AutomountServiceAccountToken field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithAutomountServiceAccountToken(value bool) *ApplicationSpecApplyConfiguration {
+	b.AutomountServiceAccountToken = &value
+	return b
+}
+
+// WithImagePullSecrets adds the given value to the ImagePullSecrets field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the ImagePullSecrets field.
+func (b *ApplicationSpecApplyConfiguration) WithImagePullSecrets(values ...*corev1.LocalObjectReferenceApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithImagePullSecrets")
+		}
+		b.ImagePullSecrets = append(b.ImagePullSecrets, *values[i])
+	}
+	return b
+}
+
+// WithPodLabels sets the PodLabels field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PodLabels field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithPodLabels(value applicationv1alpha1.StringMap) *ApplicationSpecApplyConfiguration {
+	b.PodLabels = &value
+	return b
+}
+
+// WithPodAnnotations sets the PodAnnotations field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PodAnnotations field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithPodAnnotations(value applicationv1alpha1.StringMap) *ApplicationSpecApplyConfiguration {
+	b.PodAnnotations = &value
+	return b
+}
+
+// WithPodSecurityContext sets the PodSecurityContext field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PodSecurityContext field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithPodSecurityContext(value *corev1.PodSecurityContextApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.PodSecurityContext = value
+	return b
+}
+
+// WithNodeSelector sets the NodeSelector field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the NodeSelector field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithNodeSelector(value applicationv1alpha1.NodeSelector) *ApplicationSpecApplyConfiguration {
+	b.NodeSelector = &value
+	return b
+}
+
+// WithTolerations adds the given value to the Tolerations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Tolerations field.
+func (b *ApplicationSpecApplyConfiguration) WithTolerations(values ...*corev1.TolerationApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithTolerations")
+		}
+		b.Tolerations = append(b.Tolerations, *values[i])
+	}
+	return b
+}
+
+// WithAffinity sets the Affinity field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Affinity field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithAffinity(value *corev1.AffinityApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Affinity = value
+	return b
+}
+
+// WithTopologySpreadConstraints adds the given value to the TopologySpreadConstraints field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the TopologySpreadConstraints field.
+func (b *ApplicationSpecApplyConfiguration) WithTopologySpreadConstraints(values ...*corev1.TopologySpreadConstraintApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithTopologySpreadConstraints")
+		}
+		b.TopologySpreadConstraints = append(b.TopologySpreadConstraints, *values[i])
+	}
+	return b
+}
+
+// WithTerminationGracePeriodSeconds sets the TerminationGracePeriodSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the TerminationGracePeriodSeconds field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithTerminationGracePeriodSeconds(value int64) *ApplicationSpecApplyConfiguration {
+	b.TerminationGracePeriodSeconds = &value
+	return b
+}
+
+// WithMinReadySeconds sets the MinReadySeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the MinReadySeconds field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithMinReadySeconds(value int32) *ApplicationSpecApplyConfiguration {
+	b.MinReadySeconds = &value
 	return b
 }
 

@@ -102,7 +102,7 @@ func (h *hints) onPods(app *v1alpha1.Application, sources *desired.Sources, pods
 			if h.full() {
 				return
 			}
-			if found := hintsOnContainer(app, &containers[i]); len(found) > 0 && isContainerInSpec(app, sources, containers[i].Name) {
+			if found := hintsOnContainer(app, sources, &containers[i]); len(found) > 0 && isContainerInSpec(app, sources, containers[i].Name) {
 				*h = firstOf(append(*h, found...), maxHints)
 			}
 		}
@@ -118,7 +118,7 @@ func isContainerInSpec(app *v1alpha1.Application, sources *desired.Sources, cont
 	})
 }
 
-func hintsOnContainer(app *v1alpha1.Application, c *corev1.Container) (found hints) {
+func hintsOnContainer(app *v1alpha1.Application, sources *desired.Sources, c *corev1.Container) (found hints) {
 	rename := "give a port of the container that name"
 	if c.Name == app.ContainerName() && app.Spec.Port != nil {
 		rename = "set spec.portName to it"
@@ -128,8 +128,13 @@ func hintsOnContainer(app *v1alpha1.Application, c *corev1.Container) (found hin
 			c.Name, app.ContainerName())
 	}
 	if c.Name != app.ContainerName() && isCopyOf(&app.Spec, c) {
-		found.add("Containers %s and %s both run spec.image: to have only the second, set spec.containerName to %[2]s, and remove its image from spec.deployment",
-			app.ContainerName(), c.Name)
+		remove := "its image from spec.deployment"
+		path := fieldpath.MakePathOrDie("spec", "template", "spec", "initContainers", fieldpath.KeyByFields("name", c.Name), "image")
+		if source, _ := sources.Of(desired.DeploymentKind.Kind, path); source.Held && source.Partial == "" {
+			remove = "it from " + topField(source)
+		}
+		found.add("Containers %s and %s both run spec.image: to have only the second, set spec.containerName to %[2]s, and remove %[3]s",
+			app.ContainerName(), c.Name, remove)
 	}
 	for _, port := range usedPorts(c) {
 		isNamed := func(p corev1.ContainerPort) bool { return p.Name == port.StrVal }

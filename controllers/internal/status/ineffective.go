@@ -3,6 +3,7 @@ package status
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -16,7 +17,7 @@ var (
 	podAnnotations    = fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations")
 )
 
-// onAnnotations warns about the annotations of a partial object that another program keeps updating.
+// onAnnotations warns about the annotations in the spec that another program keeps updating.
 func (h *hints) onAnnotations(sources *desired.Sources, kind string, parent fieldpath.Path, annotations map[string]string) {
 	remedy := "remove it"
 	if managedfields.IsWithin(parent, podAnnotations) {
@@ -29,7 +30,7 @@ func (h *hints) onAnnotations(sources *desired.Sources, kind string, parent fiel
 			continue
 		}
 		if source, _ := sources.Of(kind, path); source.Held {
-			h.add("Annotation %s in %s has no effect once %s updates it: %s", name, source.Partial, writer, remedy)
+			h.add("Annotation %s in %s has no effect once %s updates it: %s", name, topField(source), writer, remedy)
 		}
 	}
 }
@@ -46,4 +47,9 @@ func (h *hints) onServiceType(sources *desired.Sources, service *corev1.Service)
 	if service.Spec.ExternalName != "" && service.Spec.Type != corev1.ServiceTypeExternalName && isInSpec("externalName") {
 		h.add("spec.service.spec.externalName has no effect, because the Service selects the pods of the Application: remove the field")
 	}
+}
+
+// topField returns the name of the short field or partial object that contains a source, such as "spec.podAnnotations".
+func topField(source desired.Source) string {
+	return strings.TrimPrefix(source.Path[:2].String(), ".")
 }

@@ -99,6 +99,529 @@ spec:
           spec:
             description: spec is the desired state.
             properties:
+              affinity:
+                description: |-
+                  affinity attracts the pods to certain nodes or pods, or keeps them away from other pods. See
+                  `kubectl explain pod.spec.affinity` for details.
+                nullable: true
+                properties:
+                  nodeAffinity:
+                    description: Describes node affinity scheduling rules for the pod.
+                    nullable: true
+                    properties:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        items:
+                          properties:
+                            preference:
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchFields:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            weight:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                          required:
+                          - preference
+                          - weight
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        nullable: true
+                        properties:
+                          nodeSelectorTerms:
+                            items:
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchFields:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - nodeSelectorTerms
+                        type: object
+                        x-kubernetes-map-type: atomic
+                    type: object
+                  podAffinity:
+                    description: Describes pod affinity scheduling rules (e.g. co-locate this pod in the same node,
+                      zone, etc.
+                    nullable: true
+                    properties:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        items:
+                          properties:
+                            podAffinityTerm:
+                              properties:
+                                labelSelector:
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                matchLabelKeys:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                mismatchLabelKeys:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                namespaceSelector:
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                namespaces:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                topologyKey:
+                                  type: string
+                              required:
+                              - topologyKey
+                              type: object
+                            weight:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                          required:
+                          - podAffinityTerm
+                          - weight
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        items:
+                          properties:
+                            labelSelector:
+                              nullable: true
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    nullable: true
+                                    type: string
+                                  nullable: true
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            matchLabelKeys:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            mismatchLabelKeys:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            namespaceSelector:
+                              nullable: true
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    nullable: true
+                                    type: string
+                                  nullable: true
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            namespaces:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            topologyKey:
+                              type: string
+                          required:
+                          - topologyKey
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  podAntiAffinity:
+                    description: Describes pod anti-affinity scheduling rules (e.g. avoid putting this pod in the same
+                      node, zone, etc.
+                    nullable: true
+                    properties:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        items:
+                          properties:
+                            podAffinityTerm:
+                              properties:
+                                labelSelector:
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                matchLabelKeys:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                mismatchLabelKeys:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                namespaceSelector:
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                namespaces:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                topologyKey:
+                                  type: string
+                              required:
+                              - topologyKey
+                              type: object
+                            weight:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                          required:
+                          - podAffinityTerm
+                          - weight
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        items:
+                          properties:
+                            labelSelector:
+                              nullable: true
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    nullable: true
+                                    type: string
+                                  nullable: true
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            matchLabelKeys:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            mismatchLabelKeys:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            namespaceSelector:
+                              nullable: true
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                      operator:
+                                        type: string
+                                      values:
+                                        items:
+                                          type: string
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    nullable: true
+                                    type: string
+                                  nullable: true
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                            namespaces:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            topologyKey:
+                              type: string
+                          required:
+                          - topologyKey
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                type: object
               args:
                 description: args are the arguments of the entry point. $(NAME) expands to the environment variable
                   NAME.
@@ -107,6 +630,12 @@ spec:
                 nullable: true
                 type: array
                 x-kubernetes-list-type: atomic
+              automountServiceAccountToken:
+                description: |-
+                  automountServiceAccountToken specifies whether the pods get an API token for their ServiceAccount. If unset, the
+                  ServiceAccount's setting applies.
+                nullable: true
+                type: boolean
               autoscaling:
                 description: autoscaling creates a HorizontalPodAutoscaler for the Deployment. It cannot be combined
                   with replicas.
@@ -915,7 +1444,7 @@ spec:
                           spec:
                             containers:
                             - name: app
-                              securityContext: {runAsNonRoot: true}
+                              workingDir: /srv
                             - name: proxy
                               image: envoy:1.34
                 
@@ -1566,6 +2095,1228 @@ spec:
                 x-kubernetes-validations:
                 - message: spec.imagePullPolicy must be one of "Always", "Never", "IfNotPresent"
                   rule: self in ["Always", "Never", "IfNotPresent"]
+              imagePullSecrets:
+                description: imagePullSecrets names the Secrets that hold the credentials for private registries.
+                items:
+                  properties:
+                    name:
+                      description: name is the name of a Secret in the Application's namespace.
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-map-type: atomic
+                nullable: true
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              initContainers:
+                description: |-
+                  initContainers run in order before the main container starts. One with restartPolicy Always is a sidecar, which
+                  keeps running. See `kubectl explain pod.spec.initContainers` for details.
+                items:
+                  properties:
+                    args:
+                      description: args are the arguments of the entry point.
+                      items:
+                        type: string
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    command:
+                      description: command replaces the image's entry point.
+                      items:
+                        type: string
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    env:
+                      description: env lists environment variables.
+                      items:
+                        properties:
+                          name:
+                            type: string
+                          value:
+                            nullable: true
+                            type: string
+                          valueFrom:
+                            nullable: true
+                            properties:
+                              configMapKeyRef:
+                                nullable: true
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    nullable: true
+                                    type: string
+                                  optional:
+                                    nullable: true
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fieldRef:
+                                nullable: true
+                                properties:
+                                  apiVersion:
+                                    nullable: true
+                                    type: string
+                                  fieldPath:
+                                    type: string
+                                required:
+                                - fieldPath
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              fileKeyRef:
+                                nullable: true
+                                properties:
+                                  key:
+                                    type: string
+                                  optional:
+                                    nullable: true
+                                    type: boolean
+                                  path:
+                                    type: string
+                                  volumeName:
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                - volumeName
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              resourceFieldRef:
+                                nullable: true
+                                properties:
+                                  containerName:
+                                    nullable: true
+                                    type: string
+                                  divisor:
+                                    maxItems: 0
+                                    maxLength: 400
+                                    maxProperties: 0
+                                    minItems: 1
+                                    minProperties: 1
+                                    not:
+                                      enum:
+                                      - true
+                                      - false
+                                    nullable: true
+                                    pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  resource:
+                                    type: string
+                                required:
+                                - resource
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              secretKeyRef:
+                                nullable: true
+                                properties:
+                                  key:
+                                    type: string
+                                  name:
+                                    nullable: true
+                                    type: string
+                                  optional:
+                                    nullable: true
+                                    type: boolean
+                                required:
+                                - key
+                                type: object
+                                x-kubernetes-map-type: atomic
+                            type: object
+                        required:
+                        - name
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    envFrom:
+                      description: envFrom lists ConfigMaps and Secrets whose keys become environment variables.
+                      items:
+                        properties:
+                          configMapRef:
+                            nullable: true
+                            properties:
+                              name:
+                                nullable: true
+                                type: string
+                              optional:
+                                nullable: true
+                                type: boolean
+                            type: object
+                            x-kubernetes-map-type: atomic
+                          prefix:
+                            nullable: true
+                            type: string
+                          secretRef:
+                            nullable: true
+                            properties:
+                              name:
+                                nullable: true
+                                type: string
+                              optional:
+                                nullable: true
+                                type: boolean
+                            type: object
+                            x-kubernetes-map-type: atomic
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    image:
+                      description: image is the container image.
+                      nullable: true
+                      type: string
+                    imagePullPolicy:
+                      description: 'imagePullPolicy specifies when the kubelet pulls the image: Always, Never or IfNotPresent.'
+                      nullable: true
+                      type: string
+                    lifecycle:
+                      description: lifecycle holds the hooks of a sidecar.
+                      nullable: true
+                      properties:
+                        postStart:
+                          nullable: true
+                          properties:
+                            exec:
+                              nullable: true
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            httpGet:
+                              nullable: true
+                              properties:
+                                host:
+                                  nullable: true
+                                  type: string
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      value:
+                                        type: string
+                                    required:
+                                    - name
+                                    - value
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                path:
+                                  nullable: true
+                                  type: string
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  x-kubernetes-int-or-string: true
+                                protocol:
+                                  nullable: true
+                                  type: string
+                                scheme:
+                                  nullable: true
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            sleep:
+                              nullable: true
+                              properties:
+                                seconds:
+                                  format: int64
+                                  type: integer
+                              required:
+                              - seconds
+                              type: object
+                            tcpSocket:
+                              nullable: true
+                              properties:
+                                host:
+                                  nullable: true
+                                  type: string
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  x-kubernetes-int-or-string: true
+                              required:
+                              - port
+                              type: object
+                          type: object
+                        preStop:
+                          nullable: true
+                          properties:
+                            exec:
+                              nullable: true
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            httpGet:
+                              nullable: true
+                              properties:
+                                host:
+                                  nullable: true
+                                  type: string
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                      value:
+                                        type: string
+                                    required:
+                                    - name
+                                    - value
+                                    type: object
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                path:
+                                  nullable: true
+                                  type: string
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  x-kubernetes-int-or-string: true
+                                protocol:
+                                  nullable: true
+                                  type: string
+                                scheme:
+                                  nullable: true
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            sleep:
+                              nullable: true
+                              properties:
+                                seconds:
+                                  format: int64
+                                  type: integer
+                              required:
+                              - seconds
+                              type: object
+                            tcpSocket:
+                              nullable: true
+                              properties:
+                                host:
+                                  nullable: true
+                                  type: string
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  x-kubernetes-int-or-string: true
+                              required:
+                              - port
+                              type: object
+                          type: object
+                        stopSignal:
+                          nullable: true
+                          type: string
+                      type: object
+                    livenessProbe:
+                      description: livenessProbe restarts a sidecar if it fails.
+                      nullable: true
+                      properties:
+                        exec:
+                          nullable: true
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
+                        failureThreshold:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        grpc:
+                          nullable: true
+                          properties:
+                            mode:
+                              nullable: true
+                              type: string
+                            port:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                            service:
+                              nullable: true
+                              type: string
+                          required:
+                          - port
+                          type: object
+                        httpGet:
+                          nullable: true
+                          properties:
+                            host:
+                              nullable: true
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                required:
+                                - name
+                                - value
+                                type: object
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            path:
+                              nullable: true
+                              type: string
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              x-kubernetes-int-or-string: true
+                            protocol:
+                              nullable: true
+                              type: string
+                            scheme:
+                              nullable: true
+                              type: string
+                          required:
+                          - port
+                          type: object
+                        initialDelaySeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        tcpSocket:
+                          nullable: true
+                          properties:
+                            host:
+                              nullable: true
+                              type: string
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              x-kubernetes-int-or-string: true
+                          required:
+                          - port
+                          type: object
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                      type: object
+                    name:
+                      description: name is the name of the container, which must be unique in the pod.
+                      type: string
+                    ports:
+                      description: ports lists the ports that the container listens on.
+                      items:
+                        properties:
+                          containerPort:
+                            format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            type: integer
+                          hostIP:
+                            nullable: true
+                            type: string
+                          hostPort:
+                            format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            nullable: true
+                            type: integer
+                          name:
+                            nullable: true
+                            type: string
+                          protocol:
+                            default: TCP
+                            type: string
+                        required:
+                        - containerPort
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - containerPort
+                      - protocol
+                      x-kubernetes-list-type: map
+                    readinessProbe:
+                      description: readinessProbe checks whether a sidecar can serve.
+                      nullable: true
+                      properties:
+                        exec:
+                          nullable: true
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
+                        failureThreshold:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        grpc:
+                          nullable: true
+                          properties:
+                            mode:
+                              nullable: true
+                              type: string
+                            port:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                            service:
+                              nullable: true
+                              type: string
+                          required:
+                          - port
+                          type: object
+                        httpGet:
+                          nullable: true
+                          properties:
+                            host:
+                              nullable: true
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                required:
+                                - name
+                                - value
+                                type: object
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            path:
+                              nullable: true
+                              type: string
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              x-kubernetes-int-or-string: true
+                            protocol:
+                              nullable: true
+                              type: string
+                            scheme:
+                              nullable: true
+                              type: string
+                          required:
+                          - port
+                          type: object
+                        initialDelaySeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        tcpSocket:
+                          nullable: true
+                          properties:
+                            host:
+                              nullable: true
+                              type: string
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              x-kubernetes-int-or-string: true
+                          required:
+                          - port
+                          type: object
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                      type: object
+                    resizePolicy:
+                      description: resizePolicy specifies whether a change of the resources restarts the container.
+                      items:
+                        properties:
+                          resourceName:
+                            type: string
+                          restartPolicy:
+                            type: string
+                        required:
+                        - resourceName
+                        - restartPolicy
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    resources:
+                      description: resources are the compute resources.
+                      nullable: true
+                      properties:
+                        claims:
+                          items:
+                            properties:
+                              name:
+                                type: string
+                              request:
+                                nullable: true
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - name
+                          x-kubernetes-list-type: map
+                        limits:
+                          additionalProperties:
+                            maxItems: 0
+                            maxLength: 400
+                            maxProperties: 0
+                            minItems: 1
+                            minProperties: 1
+                            not:
+                              enum:
+                              - true
+                              - false
+                            nullable: true
+                            pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 0
+                          maxLength: 0
+                          maximum: 0
+                          minItems: 1
+                          minLength: 1
+                          minimum: 1
+                          not:
+                            enum:
+                            - true
+                            - false
+                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
+                        requests:
+                          additionalProperties:
+                            maxItems: 0
+                            maxLength: 400
+                            maxProperties: 0
+                            minItems: 1
+                            minProperties: 1
+                            not:
+                              enum:
+                              - true
+                              - false
+                            nullable: true
+                            pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 0
+                          maxLength: 0
+                          maximum: 0
+                          minItems: 1
+                          minLength: 1
+                          minimum: 1
+                          not:
+                            enum:
+                            - true
+                            - false
+                          nullable: true
+                          x-kubernetes-preserve-unknown-fields: true
+                      type: object
+                    restartPolicy:
+                      description: restartPolicy makes an init container a sidecar if it is Always.
+                      nullable: true
+                      type: string
+                    restartPolicyRules:
+                      description: restartPolicyRules override restartPolicy for certain exit codes.
+                      items:
+                        properties:
+                          action:
+                            type: string
+                          exitCodes:
+                            nullable: true
+                            properties:
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  format: int32
+                                  type: integer
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-type: set
+                            required:
+                            - operator
+                            type: object
+                        required:
+                        - action
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    securityContext:
+                      description: securityContext holds the security settings of the container.
+                      nullable: true
+                      properties:
+                        allowPrivilegeEscalation:
+                          nullable: true
+                          type: boolean
+                        appArmorProfile:
+                          nullable: true
+                          properties:
+                            localhostProfile:
+                              nullable: true
+                              type: string
+                            type:
+                              type: string
+                          required:
+                          - type
+                          type: object
+                        capabilities:
+                          nullable: true
+                          properties:
+                            add:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            drop:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
+                        privileged:
+                          nullable: true
+                          type: boolean
+                        procMount:
+                          nullable: true
+                          type: string
+                        readOnlyRootFilesystem:
+                          nullable: true
+                          type: boolean
+                        runAsGroup:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        runAsNonRoot:
+                          nullable: true
+                          type: boolean
+                        runAsUser:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        seLinuxOptions:
+                          nullable: true
+                          properties:
+                            level:
+                              nullable: true
+                              type: string
+                            role:
+                              nullable: true
+                              type: string
+                            type:
+                              nullable: true
+                              type: string
+                            user:
+                              nullable: true
+                              type: string
+                          type: object
+                        seccompProfile:
+                          nullable: true
+                          properties:
+                            localhostProfile:
+                              nullable: true
+                              type: string
+                            type:
+                              type: string
+                          required:
+                          - type
+                          type: object
+                        windowsOptions:
+                          nullable: true
+                          properties:
+                            gmsaCredentialSpec:
+                              nullable: true
+                              type: string
+                            gmsaCredentialSpecName:
+                              nullable: true
+                              type: string
+                            hostProcess:
+                              nullable: true
+                              type: boolean
+                            runAsUserName:
+                              nullable: true
+                              type: string
+                          type: object
+                      type: object
+                    startupProbe:
+                      description: startupProbe delays the containers after a sidecar until it succeeds.
+                      nullable: true
+                      properties:
+                        exec:
+                          nullable: true
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
+                        failureThreshold:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        grpc:
+                          nullable: true
+                          properties:
+                            mode:
+                              nullable: true
+                              type: string
+                            port:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                            service:
+                              nullable: true
+                              type: string
+                          required:
+                          - port
+                          type: object
+                        httpGet:
+                          nullable: true
+                          properties:
+                            host:
+                              nullable: true
+                              type: string
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                  value:
+                                    type: string
+                                required:
+                                - name
+                                - value
+                                type: object
+                              nullable: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            path:
+                              nullable: true
+                              type: string
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              x-kubernetes-int-or-string: true
+                            protocol:
+                              nullable: true
+                              type: string
+                            scheme:
+                              nullable: true
+                              type: string
+                          required:
+                          - port
+                          type: object
+                        initialDelaySeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        periodSeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        successThreshold:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        tcpSocket:
+                          nullable: true
+                          properties:
+                            host:
+                              nullable: true
+                              type: string
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              x-kubernetes-int-or-string: true
+                          required:
+                          - port
+                          type: object
+                        terminationGracePeriodSeconds:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        timeoutSeconds:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                      type: object
+                    stdin:
+                      description: stdin keeps standard input open.
+                      nullable: true
+                      type: boolean
+                    stdinOnce:
+                      description: stdinOnce closes standard input after the first attached client disconnects.
+                      nullable: true
+                      type: boolean
+                    terminationMessagePath:
+                      description: terminationMessagePath is the file from which the kubelet reads the termination message.
+                      nullable: true
+                      type: string
+                    terminationMessagePolicy:
+                      description: terminationMessagePolicy is File or FallbackToLogsOnError.
+                      nullable: true
+                      type: string
+                    tty:
+                      description: tty allocates a terminal.
+                      nullable: true
+                      type: boolean
+                    volumeDevices:
+                      description: volumeDevices attaches volumes of the pod as block devices.
+                      items:
+                        properties:
+                          devicePath:
+                            type: string
+                          name:
+                            type: string
+                        required:
+                        - devicePath
+                        - name
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - devicePath
+                      x-kubernetes-list-type: map
+                    volumeMounts:
+                      description: volumeMounts mounts volumes of the pod into the container.
+                      items:
+                        properties:
+                          bindMountOptions:
+                            items:
+                              type: string
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: set
+                          mountPath:
+                            type: string
+                          mountPropagation:
+                            nullable: true
+                            type: string
+                          name:
+                            type: string
+                          readOnly:
+                            nullable: true
+                            type: boolean
+                          recursiveReadOnly:
+                            nullable: true
+                            type: string
+                          subPath:
+                            nullable: true
+                            type: string
+                          subPathExpr:
+                            nullable: true
+                            type: string
+                        required:
+                        - mountPath
+                        - name
+                        type: object
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - mountPath
+                      x-kubernetes-list-type: map
+                    workingDir:
+                      description: workingDir is the working directory.
+                      nullable: true
+                      type: string
+                  required:
+                  - name
+                  type: object
+                nullable: true
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              lifecycle:
+                description: |-
+                  lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
+                  until the Service has stopped sending requests to it.
+                nullable: true
+                properties:
+                  postStart:
+                    description: PostStart is called immediately after a container is created.
+                    nullable: true
+                    properties:
+                      exec:
+                        nullable: true
+                        properties:
+                          command:
+                            items:
+                              type: string
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
+                      httpGet:
+                        nullable: true
+                        properties:
+                          host:
+                            nullable: true
+                            type: string
+                          httpHeaders:
+                            items:
+                              properties:
+                                name:
+                                  type: string
+                                value:
+                                  type: string
+                              required:
+                              - name
+                              - value
+                              type: object
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          path:
+                            nullable: true
+                            type: string
+                          port:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            x-kubernetes-int-or-string: true
+                          protocol:
+                            nullable: true
+                            type: string
+                          scheme:
+                            nullable: true
+                            type: string
+                        required:
+                        - port
+                        type: object
+                      sleep:
+                        nullable: true
+                        properties:
+                          seconds:
+                            format: int64
+                            type: integer
+                        required:
+                        - seconds
+                        type: object
+                      tcpSocket:
+                        nullable: true
+                        properties:
+                          host:
+                            nullable: true
+                            type: string
+                          port:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            x-kubernetes-int-or-string: true
+                        required:
+                        - port
+                        type: object
+                    type: object
+                  preStop:
+                    description: PreStop is called immediately before a container is terminated due to an API request
+                      or management event such as liveness/startup probe failure, preemption, resource
+                      contention, etc.
+                    nullable: true
+                    properties:
+                      exec:
+                        nullable: true
+                        properties:
+                          command:
+                            items:
+                              type: string
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
+                      httpGet:
+                        nullable: true
+                        properties:
+                          host:
+                            nullable: true
+                            type: string
+                          httpHeaders:
+                            items:
+                              properties:
+                                name:
+                                  type: string
+                                value:
+                                  type: string
+                              required:
+                              - name
+                              - value
+                              type: object
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          path:
+                            nullable: true
+                            type: string
+                          port:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            x-kubernetes-int-or-string: true
+                          protocol:
+                            nullable: true
+                            type: string
+                          scheme:
+                            nullable: true
+                            type: string
+                        required:
+                        - port
+                        type: object
+                      sleep:
+                        nullable: true
+                        properties:
+                          seconds:
+                            format: int64
+                            type: integer
+                        required:
+                        - seconds
+                        type: object
+                      tcpSocket:
+                        nullable: true
+                        properties:
+                          host:
+                            nullable: true
+                            type: string
+                          port:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            x-kubernetes-int-or-string: true
+                        required:
+                        - port
+                        type: object
+                    type: object
+                  stopSignal:
+                    description: StopSignal defines which signal will be sent to a container when it is being stopped.
+                    nullable: true
+                    type: string
+                type: object
               livenessProbe:
                 description: livenessProbe checks the main container. The kubelet restarts the container if the
                   probe fails.
@@ -1784,11 +3535,165 @@ spec:
                 - message: spec.livenessProbe.httpGet.scheme must be HTTP or HTTPS
                   rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in [''HTTP'',
                     ''HTTPS'', '''']'
+              minReadySeconds:
+                description: |-
+                  minReadySeconds is the time for which a new pod must be ready before it counts as available, and a rollout
+                  continues. 0, the default, counts as unset.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                nullable: true
+                type: integer
+              nodeSelector:
+                additionalProperties:
+                  nullable: true
+                  type: string
+                description: nodeSelector restricts the pods to the nodes that have all of these labels.
+                nullable: true
+                type: object
+                x-kubernetes-map-type: atomic
               paused:
                 description: paused stops the operator from writing to the children. The operator still reports
                   the status.
                 nullable: true
                 type: boolean
+              podAnnotations:
+                additionalProperties:
+                  nullable: true
+                  type: string
+                description: podAnnotations are added to the pods. Changing them replaces the pods.
+                nullable: true
+                type: object
+              podLabels:
+                additionalProperties:
+                  nullable: true
+                  type: string
+                description: |-
+                  podLabels are added to the pods. They can override the operator's app.kubernetes.io labels, but not the labels of
+                  the selector. Changing them replaces the pods.
+                nullable: true
+                type: object
+              podSecurityContext:
+                description: podSecurityContext holds the security settings of the pod, which apply to all of its
+                  containers.
+                nullable: true
+                properties:
+                  appArmorProfile:
+                    description: appArmorProfile is the AppArmor options to use by the containers in this pod.
+                    nullable: true
+                    properties:
+                      localhostProfile:
+                        nullable: true
+                        type: string
+                      type:
+                        type: string
+                    required:
+                    - type
+                    type: object
+                  fsGroup:
+                    description: A special supplemental group that applies to all containers in a pod.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  fsGroupChangePolicy:
+                    description: fsGroupChangePolicy defines behavior of changing ownership and permission of the volume
+                      before being exposed inside Pod.
+                    nullable: true
+                    type: string
+                  runAsGroup:
+                    description: The GID to run the entrypoint of the container process.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  runAsNonRoot:
+                    description: Indicates that the container must run as a non-root user.
+                    nullable: true
+                    type: boolean
+                  runAsUser:
+                    description: The UID to run the entrypoint of the container process.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  seLinuxChangePolicy:
+                    description: seLinuxChangePolicy defines how the container's SELinux label is applied to all volumes
+                      used by the Pod.
+                    nullable: true
+                    type: string
+                  seLinuxOptions:
+                    description: The SELinux context to be applied to all containers.
+                    nullable: true
+                    properties:
+                      level:
+                        nullable: true
+                        type: string
+                      role:
+                        nullable: true
+                        type: string
+                      type:
+                        nullable: true
+                        type: string
+                      user:
+                        nullable: true
+                        type: string
+                    type: object
+                  seccompProfile:
+                    description: The seccomp options to use by the containers in this pod.
+                    nullable: true
+                    properties:
+                      localhostProfile:
+                        nullable: true
+                        type: string
+                      type:
+                        type: string
+                    required:
+                    - type
+                    type: object
+                  supplementalGroups:
+                    description: A list of groups applied to the first process run in each container, in addition to
+                      the container's primary GID and fsGroup (if specified).
+                    items:
+                      format: int64
+                      type: integer
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  supplementalGroupsPolicy:
+                    description: Defines how supplemental groups of the first container processes are calculated.
+                    nullable: true
+                    type: string
+                  sysctls:
+                    description: Sysctls hold a list of namespaced sysctls used for the pod.
+                    items:
+                      properties:
+                        name:
+                          type: string
+                        value:
+                          type: string
+                      required:
+                      - name
+                      - value
+                      type: object
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  windowsOptions:
+                    description: The Windows specific settings applied to all containers.
+                    nullable: true
+                    properties:
+                      gmsaCredentialSpec:
+                        nullable: true
+                        type: string
+                      gmsaCredentialSpecName:
+                        nullable: true
+                        type: string
+                      hostProcess:
+                        nullable: true
+                        type: boolean
+                      runAsUserName:
+                        nullable: true
+                        type: string
+                    type: object
+                type: object
               port:
                 description: |-
                   port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
@@ -2211,6 +4116,118 @@ spec:
                 required:
                 - parentRefs
                 type: object
+              securityContext:
+                description: securityContext holds the security settings of the main container. They take precedence
+                  over podSecurityContext.
+                nullable: true
+                properties:
+                  allowPrivilegeEscalation:
+                    description: AllowPrivilegeEscalation controls whether a process can gain more privileges than
+                      its parent process.
+                    nullable: true
+                    type: boolean
+                  appArmorProfile:
+                    description: appArmorProfile is the AppArmor options to use by this container.
+                    nullable: true
+                    properties:
+                      localhostProfile:
+                        nullable: true
+                        type: string
+                      type:
+                        type: string
+                    required:
+                    - type
+                    type: object
+                  capabilities:
+                    description: The capabilities to add/drop when running containers.
+                    nullable: true
+                    properties:
+                      add:
+                        items:
+                          type: string
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      drop:
+                        items:
+                          type: string
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  privileged:
+                    description: Run container in privileged mode.
+                    nullable: true
+                    type: boolean
+                  procMount:
+                    description: procMount denotes the type of proc mount to use for the containers.
+                    nullable: true
+                    type: string
+                  readOnlyRootFilesystem:
+                    description: Whether this container has a read-only root filesystem.
+                    nullable: true
+                    type: boolean
+                  runAsGroup:
+                    description: The GID to run the entrypoint of the container process.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  runAsNonRoot:
+                    description: Indicates that the container must run as a non-root user.
+                    nullable: true
+                    type: boolean
+                  runAsUser:
+                    description: The UID to run the entrypoint of the container process.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  seLinuxOptions:
+                    description: The SELinux context to be applied to the container.
+                    nullable: true
+                    properties:
+                      level:
+                        nullable: true
+                        type: string
+                      role:
+                        nullable: true
+                        type: string
+                      type:
+                        nullable: true
+                        type: string
+                      user:
+                        nullable: true
+                        type: string
+                    type: object
+                  seccompProfile:
+                    description: The seccomp options to use by this container.
+                    nullable: true
+                    properties:
+                      localhostProfile:
+                        nullable: true
+                        type: string
+                      type:
+                        type: string
+                    required:
+                    - type
+                    type: object
+                  windowsOptions:
+                    description: The Windows specific settings applied to all containers.
+                    nullable: true
+                    properties:
+                      gmsaCredentialSpec:
+                        nullable: true
+                        type: string
+                      gmsaCredentialSpecName:
+                        nullable: true
+                        type: string
+                      hostProcess:
+                        nullable: true
+                        type: boolean
+                      runAsUserName:
+                        nullable: true
+                        type: string
+                    type: object
+                type: object
               selector:
                 description: |-
                   selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
@@ -2317,6 +4334,12 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              serviceAccountName:
+                description: |-
+                  serviceAccountName names the ServiceAccount that the pods run as. The operator does not create it, and rejects its
+                  own ServiceAccount.
+                nullable: true
+                type: string
               serviceName:
                 description: serviceName is the name of the Service. Defaults to the Application's name. It cannot
                   be changed while expose is set.
@@ -2551,6 +4574,1363 @@ spec:
                 - message: spec.startupProbe.httpGet.scheme must be HTTP or HTTPS
                   rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in [''HTTP'',
                     ''HTTPS'', '''']'
+              terminationGracePeriodSeconds:
+                description: |-
+                  terminationGracePeriodSeconds is the time that a pod gets to stop, including its preStop hooks, before it is
+                  killed. Defaults to 30.
+                format: int64
+                minimum: 0
+                nullable: true
+                type: integer
+              tolerations:
+                description: tolerations allow the pods to run on nodes with matching taints.
+                items:
+                  properties:
+                    effect:
+                      description: Effect indicates the taint effect to match.
+                      nullable: true
+                      type: string
+                    key:
+                      description: Key is the taint key that the toleration applies to.
+                      nullable: true
+                      type: string
+                    operator:
+                      description: Operator represents a key's relationship to the value.
+                      nullable: true
+                      type: string
+                    tolerationSeconds:
+                      description: TolerationSeconds represents the period of time the toleration (which must be of effect
+                        NoExecute, otherwise this field is ignored) tolerates the taint.
+                      format: int64
+                      nullable: true
+                      type: integer
+                    value:
+                      description: Value is the taint value the toleration matches to.
+                      nullable: true
+                      type: string
+                  type: object
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+              topologySpreadConstraints:
+                description: topologySpreadConstraints spread the pods over zones, nodes or other topology domains.
+                items:
+                  properties:
+                    labelSelector:
+                      description: LabelSelector is used to find matching pods.
+                      nullable: true
+                      properties:
+                        matchExpressions:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  type: string
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        matchLabels:
+                          additionalProperties:
+                            nullable: true
+                            type: string
+                          nullable: true
+                          type: object
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    matchLabelKeys:
+                      description: MatchLabelKeys is a set of pod label keys to select the pods over which spreading
+                        will be calculated.
+                      items:
+                        type: string
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    maxSkew:
+                      description: MaxSkew describes the degree to which pods may be unevenly distributed.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
+                      type: integer
+                    minDomains:
+                      description: MinDomains indicates a minimum number of eligible domains.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
+                      nullable: true
+                      type: integer
+                    nodeAffinityPolicy:
+                      description: NodeAffinityPolicy indicates how we will treat Pod's nodeAffinity/nodeSelector when
+                        calculating pod topology spread skew.
+                      nullable: true
+                      type: string
+                    nodeTaintsPolicy:
+                      description: NodeTaintsPolicy indicates how we will treat node taints when calculating pod topology
+                        spread skew.
+                      nullable: true
+                      type: string
+                    topologyKey:
+                      description: TopologyKey is the key of node labels.
+                      type: string
+                    whenUnsatisfiable:
+                      description: WhenUnsatisfiable indicates how to deal with a pod if it doesn't satisfy the spread
+                        constraint.
+                      type: string
+                  required:
+                  - maxSkew
+                  - topologyKey
+                  - whenUnsatisfiable
+                  type: object
+                nullable: true
+                type: array
+                x-kubernetes-list-map-keys:
+                - topologyKey
+                - whenUnsatisfiable
+                x-kubernetes-list-type: map
+              volumeMounts:
+                description: volumeMounts mounts volumes of the pod into the main container.
+                items:
+                  properties:
+                    bindMountOptions:
+                      description: bindMountOptions is the list of additional bind mount options to apply when mounting
+                        this volume into the container.
+                      items:
+                        type: string
+                      nullable: true
+                      type: array
+                      x-kubernetes-list-type: set
+                    mountPath:
+                      description: Path within the container at which the volume should be mounted.
+                      type: string
+                    mountPropagation:
+                      description: mountPropagation determines how mounts are propagated from the host to container and
+                        the other way around.
+                      nullable: true
+                      type: string
+                    name:
+                      description: This must match the Name of a Volume.
+                      type: string
+                    readOnly:
+                      description: Mounted read-only if true, read-write otherwise (false or unspecified).
+                      nullable: true
+                      type: boolean
+                    recursiveReadOnly:
+                      description: RecursiveReadOnly specifies whether read-only mounts should be handled recursively.
+                      nullable: true
+                      type: string
+                    subPath:
+                      description: Path within the volume from which the container's volume should be mounted.
+                      nullable: true
+                      type: string
+                    subPathExpr:
+                      description: Expanded path within the volume from which the container's volume should be mounted.
+                      nullable: true
+                      type: string
+                  required:
+                  - mountPath
+                  - name
+                  type: object
+                nullable: true
+                type: array
+                x-kubernetes-list-map-keys:
+                - mountPath
+                x-kubernetes-list-type: map
+              volumes:
+                description: volumes lists the volumes that the containers can mount. See `kubectl explain pod.spec.volumes`
+                  for details.
+                items:
+                  properties:
+                    awsElasticBlockStore:
+                      description: awsElasticBlockStore represents an AWS Disk resource that is attached to a kubelet's
+                        host machine and then exposed to the pod.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        partition:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        volumeID:
+                          type: string
+                      required:
+                      - volumeID
+                      type: object
+                    azureDisk:
+                      description: azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod.
+                      nullable: true
+                      properties:
+                        cachingMode:
+                          nullable: true
+                          type: string
+                        diskName:
+                          type: string
+                        diskURI:
+                          type: string
+                        fsType:
+                          nullable: true
+                          type: string
+                        kind:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                      required:
+                      - diskName
+                      - diskURI
+                      type: object
+                    azureFile:
+                      description: azureFile represents an Azure File Service mount on the host and bind mount to the
+                        pod.
+                      nullable: true
+                      properties:
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretName:
+                          type: string
+                        shareName:
+                          type: string
+                      required:
+                      - secretName
+                      - shareName
+                      type: object
+                    cephfs:
+                      description: cephFS represents a Ceph FS mount on the host that shares a pod's lifetime.
+                      nullable: true
+                      properties:
+                        monitors:
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        path:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretFile:
+                          nullable: true
+                          type: string
+                        secretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        user:
+                          nullable: true
+                          type: string
+                      required:
+                      - monitors
+                      type: object
+                    cinder:
+                      description: cinder represents a cinder volume attached and mounted on kubelets host machine.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        volumeID:
+                          type: string
+                      required:
+                      - volumeID
+                      type: object
+                    configMap:
+                      description: configMap represents a configMap that should populate this volume
+                      nullable: true
+                      properties:
+                        defaultMode:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        defaultUser:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        items:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              mode:
+                                format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
+                                nullable: true
+                                type: integer
+                              path:
+                                type: string
+                              user:
+                                format: int64
+                                nullable: true
+                                type: integer
+                            required:
+                            - key
+                            - path
+                            type: object
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        name:
+                          nullable: true
+                          type: string
+                        optional:
+                          nullable: true
+                          type: boolean
+                      type: object
+                      x-kubernetes-map-type: granular
+                    csi:
+                      description: csi (Container Storage Interface) represents ephemeral storage that is handled by
+                        certain external CSI drivers.
+                      nullable: true
+                      properties:
+                        driver:
+                          type: string
+                        fsType:
+                          nullable: true
+                          type: string
+                        nodePublishSecretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        volumeAttributes:
+                          additionalProperties:
+                            nullable: false
+                            type: string
+                          nullable: true
+                          type: object
+                      required:
+                      - driver
+                      type: object
+                    downwardAPI:
+                      description: downwardAPI represents downward API about the pod that should populate this volume
+                      nullable: true
+                      properties:
+                        defaultMode:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        defaultUser:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        items:
+                          items:
+                            properties:
+                              fieldRef:
+                                nullable: true
+                                properties:
+                                  apiVersion:
+                                    nullable: true
+                                    type: string
+                                  fieldPath:
+                                    type: string
+                                required:
+                                - fieldPath
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              mode:
+                                format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
+                                nullable: true
+                                type: integer
+                              path:
+                                type: string
+                              resourceFieldRef:
+                                nullable: true
+                                properties:
+                                  containerName:
+                                    nullable: true
+                                    type: string
+                                  divisor:
+                                    maxItems: 0
+                                    maxLength: 400
+                                    maxProperties: 0
+                                    minItems: 1
+                                    minProperties: 1
+                                    not:
+                                      enum:
+                                      - true
+                                      - false
+                                    nullable: true
+                                    pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  resource:
+                                    type: string
+                                required:
+                                - resource
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              user:
+                                format: int64
+                                nullable: true
+                                type: integer
+                            required:
+                            - path
+                            type: object
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
+                    emptyDir:
+                      description: emptyDir represents a temporary directory that shares a pod's lifetime.
+                      nullable: true
+                      properties:
+                        medium:
+                          nullable: true
+                          type: string
+                        mode:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        sizeLimit:
+                          maxItems: 0
+                          maxLength: 400
+                          maxProperties: 0
+                          minItems: 1
+                          minProperties: 1
+                          not:
+                            enum:
+                            - true
+                            - false
+                          nullable: true
+                          pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                          x-kubernetes-preserve-unknown-fields: true
+                      type: object
+                    ephemeral:
+                      description: ephemeral represents a volume that is handled by a cluster storage driver.
+                      nullable: true
+                      properties:
+                        volumeClaimTemplate:
+                          nullable: true
+                          properties:
+                            metadata:
+                              nullable: true
+                              properties:
+                                annotations:
+                                  additionalProperties:
+                                    nullable: false
+                                    type: string
+                                  nullable: true
+                                  type: object
+                                labels:
+                                  additionalProperties:
+                                    nullable: false
+                                    type: string
+                                  nullable: true
+                                  type: object
+                              type: object
+                            spec:
+                              properties:
+                                accessModes:
+                                  items:
+                                    type: string
+                                  nullable: true
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                dataSource:
+                                  nullable: true
+                                  properties:
+                                    apiGroup:
+                                      nullable: true
+                                      type: string
+                                    kind:
+                                      type: string
+                                    name:
+                                      type: string
+                                  required:
+                                  - kind
+                                  - name
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                dataSourceRef:
+                                  nullable: true
+                                  properties:
+                                    apiGroup:
+                                      nullable: true
+                                      type: string
+                                    kind:
+                                      type: string
+                                    name:
+                                      type: string
+                                    namespace:
+                                      nullable: true
+                                      type: string
+                                  required:
+                                  - kind
+                                  - name
+                                  type: object
+                                resources:
+                                  nullable: true
+                                  properties:
+                                    limits:
+                                      additionalProperties:
+                                        maxItems: 0
+                                        maxLength: 400
+                                        maxProperties: 0
+                                        minItems: 1
+                                        minProperties: 1
+                                        not:
+                                          enum:
+                                          - true
+                                          - false
+                                        nullable: true
+                                        pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 0
+                                      maxLength: 0
+                                      maximum: 0
+                                      minItems: 1
+                                      minLength: 1
+                                      minimum: 1
+                                      not:
+                                        enum:
+                                        - true
+                                        - false
+                                      nullable: true
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    requests:
+                                      additionalProperties:
+                                        maxItems: 0
+                                        maxLength: 400
+                                        maxProperties: 0
+                                        minItems: 1
+                                        minProperties: 1
+                                        not:
+                                          enum:
+                                          - true
+                                          - false
+                                        nullable: true
+                                        pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      maxItems: 0
+                                      maxLength: 0
+                                      maximum: 0
+                                      minItems: 1
+                                      minLength: 1
+                                      minimum: 1
+                                      not:
+                                        enum:
+                                        - true
+                                        - false
+                                      nullable: true
+                                      x-kubernetes-preserve-unknown-fields: true
+                                  type: object
+                                selector:
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                storageClassName:
+                                  nullable: true
+                                  type: string
+                                volumeAttributesClassName:
+                                  nullable: true
+                                  type: string
+                                volumeMode:
+                                  nullable: true
+                                  type: string
+                                volumeName:
+                                  nullable: true
+                                  type: string
+                              type: object
+                          required:
+                          - spec
+                          type: object
+                      type: object
+                    fc:
+                      description: fc represents a Fibre Channel resource that is attached to a kubelet's host machine
+                        and then exposed to the pod.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        lun:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        targetWWNs:
+                          items:
+                            type: string
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        wwids:
+                          items:
+                            type: string
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
+                    flexVolume:
+                      description: flexVolume represents a generic volume resource that is provisioned/attached using
+                        an exec based plugin.
+                      nullable: true
+                      properties:
+                        driver:
+                          type: string
+                        fsType:
+                          nullable: true
+                          type: string
+                        options:
+                          additionalProperties:
+                            nullable: false
+                            type: string
+                          nullable: true
+                          type: object
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                      required:
+                      - driver
+                      type: object
+                    flocker:
+                      description: flocker represents a Flocker volume attached to a kubelet's host machine.
+                      nullable: true
+                      properties:
+                        datasetName:
+                          nullable: true
+                          type: string
+                        datasetUUID:
+                          nullable: true
+                          type: string
+                      type: object
+                    gcePersistentDisk:
+                      description: gcePersistentDisk represents a GCE Disk resource that is attached to a kubelet's host
+                        machine and then exposed to the pod.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        partition:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        pdName:
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                      required:
+                      - pdName
+                      type: object
+                    gitRepo:
+                      description: gitRepo represents a git repository at a particular revision.
+                      nullable: true
+                      properties:
+                        directory:
+                          nullable: true
+                          type: string
+                        repository:
+                          type: string
+                        revision:
+                          nullable: true
+                          type: string
+                      required:
+                      - repository
+                      type: object
+                    glusterfs:
+                      description: glusterfs represents a Glusterfs mount on the host that shares a pod's lifetime.
+                      nullable: true
+                      properties:
+                        endpoints:
+                          type: string
+                        path:
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                      required:
+                      - endpoints
+                      - path
+                      type: object
+                    hostPath:
+                      description: hostPath represents a pre-existing file or directory on the host machine that is directly
+                        exposed to the container.
+                      nullable: true
+                      properties:
+                        path:
+                          type: string
+                        type:
+                          nullable: true
+                          type: string
+                      required:
+                      - path
+                      type: object
+                    image:
+                      description: image represents an OCI object (a container image or artifact) pulled and mounted
+                        on the kubelet's host machine.
+                      nullable: true
+                      properties:
+                        pullPolicy:
+                          nullable: true
+                          type: string
+                        reference:
+                          nullable: true
+                          type: string
+                      type: object
+                    iscsi:
+                      description: iscsi represents an ISCSI Disk resource that is attached to a kubelet's host machine
+                        and then exposed to the pod.
+                      nullable: true
+                      properties:
+                        chapAuthDiscovery:
+                          nullable: true
+                          type: boolean
+                        chapAuthSession:
+                          nullable: true
+                          type: boolean
+                        fsType:
+                          nullable: true
+                          type: string
+                        initiatorName:
+                          nullable: true
+                          type: string
+                        iqn:
+                          type: string
+                        iscsiInterface:
+                          nullable: true
+                          type: string
+                        lun:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          type: integer
+                        portals:
+                          items:
+                            type: string
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        targetPortal:
+                          type: string
+                      required:
+                      - iqn
+                      - lun
+                      - targetPortal
+                      type: object
+                    name:
+                      description: name of the volume.
+                      type: string
+                    nfs:
+                      description: 'nfs represents an NFS mount on the host that shares a pod''s lifetime More info:
+                        https://kubernetes.io/docs/concepts/storage/volumes#nfs'
+                      nullable: true
+                      properties:
+                        path:
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        server:
+                          type: string
+                      required:
+                      - path
+                      - server
+                      type: object
+                    persistentVolumeClaim:
+                      description: persistentVolumeClaimVolumeSource represents a reference to a PersistentVolumeClaim
+                        in the same namespace.
+                      nullable: true
+                      properties:
+                        claimName:
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                      required:
+                      - claimName
+                      type: object
+                    photonPersistentDisk:
+                      description: photonPersistentDisk represents a PhotonController persistent disk attached and mounted
+                        on kubelets host machine.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        pdID:
+                          type: string
+                      required:
+                      - pdID
+                      type: object
+                    portworxVolume:
+                      description: portworxVolume represents a portworx volume attached and mounted on kubelets host
+                        machine.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        volumeID:
+                          type: string
+                      required:
+                      - volumeID
+                      type: object
+                    projected:
+                      description: projected items for all in one resources secrets, configmaps, and downward API
+                      nullable: true
+                      properties:
+                        defaultMode:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        defaultUser:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        sources:
+                          items:
+                            properties:
+                              clusterTrustBundle:
+                                nullable: true
+                                properties:
+                                  labelSelector:
+                                    nullable: true
+                                    properties:
+                                      matchExpressions:
+                                        items:
+                                          properties:
+                                            key:
+                                              type: string
+                                            operator:
+                                              type: string
+                                            values:
+                                              items:
+                                                type: string
+                                              nullable: true
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          required:
+                                          - key
+                                          - operator
+                                          type: object
+                                        nullable: true
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      matchLabels:
+                                        additionalProperties:
+                                          nullable: true
+                                          type: string
+                                        nullable: true
+                                        type: object
+                                    type: object
+                                    x-kubernetes-map-type: atomic
+                                  name:
+                                    nullable: true
+                                    type: string
+                                  optional:
+                                    nullable: true
+                                    type: boolean
+                                  path:
+                                    type: string
+                                  signerName:
+                                    nullable: true
+                                    type: string
+                                  user:
+                                    format: int64
+                                    nullable: true
+                                    type: integer
+                                required:
+                                - path
+                                type: object
+                              configMap:
+                                nullable: true
+                                properties:
+                                  items:
+                                    items:
+                                      properties:
+                                        key:
+                                          type: string
+                                        mode:
+                                          format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
+                                          nullable: true
+                                          type: integer
+                                        path:
+                                          type: string
+                                        user:
+                                          format: int64
+                                          nullable: true
+                                          type: integer
+                                      required:
+                                      - key
+                                      - path
+                                      type: object
+                                    nullable: true
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  name:
+                                    nullable: true
+                                    type: string
+                                  optional:
+                                    nullable: true
+                                    type: boolean
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              downwardAPI:
+                                nullable: true
+                                properties:
+                                  items:
+                                    items:
+                                      properties:
+                                        fieldRef:
+                                          nullable: true
+                                          properties:
+                                            apiVersion:
+                                              nullable: true
+                                              type: string
+                                            fieldPath:
+                                              type: string
+                                          required:
+                                          - fieldPath
+                                          type: object
+                                          x-kubernetes-map-type: atomic
+                                        mode:
+                                          format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
+                                          nullable: true
+                                          type: integer
+                                        path:
+                                          type: string
+                                        resourceFieldRef:
+                                          nullable: true
+                                          properties:
+                                            containerName:
+                                              nullable: true
+                                              type: string
+                                            divisor:
+                                              maxItems: 0
+                                              maxLength: 400
+                                              maxProperties: 0
+                                              minItems: 1
+                                              minProperties: 1
+                                              not:
+                                                enum:
+                                                - true
+                                                - false
+                                              nullable: true
+                                              pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                              x-kubernetes-preserve-unknown-fields: true
+                                            resource:
+                                              type: string
+                                          required:
+                                          - resource
+                                          type: object
+                                          x-kubernetes-map-type: atomic
+                                        user:
+                                          format: int64
+                                          nullable: true
+                                          type: integer
+                                      required:
+                                      - path
+                                      type: object
+                                    nullable: true
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                              podCertificate:
+                                nullable: true
+                                properties:
+                                  certificateChainPath:
+                                    nullable: true
+                                    type: string
+                                  credentialBundlePath:
+                                    nullable: true
+                                    type: string
+                                  keyPath:
+                                    nullable: true
+                                    type: string
+                                  keyType:
+                                    type: string
+                                  maxExpirationSeconds:
+                                    format: int32
+                                    maximum: 2147483647
+                                    minimum: -2147483648
+                                    nullable: true
+                                    type: integer
+                                  signerName:
+                                    type: string
+                                  user:
+                                    format: int64
+                                    nullable: true
+                                    type: integer
+                                  userAnnotations:
+                                    additionalProperties:
+                                      nullable: true
+                                      type: string
+                                    nullable: true
+                                    type: object
+                                required:
+                                - keyType
+                                - signerName
+                                type: object
+                              secret:
+                                nullable: true
+                                properties:
+                                  items:
+                                    items:
+                                      properties:
+                                        key:
+                                          type: string
+                                        mode:
+                                          format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
+                                          nullable: true
+                                          type: integer
+                                        path:
+                                          type: string
+                                        user:
+                                          format: int64
+                                          nullable: true
+                                          type: integer
+                                      required:
+                                      - key
+                                      - path
+                                      type: object
+                                    nullable: true
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  name:
+                                    nullable: true
+                                    type: string
+                                  optional:
+                                    nullable: true
+                                    type: boolean
+                                type: object
+                                x-kubernetes-map-type: atomic
+                              serviceAccountToken:
+                                nullable: true
+                                properties:
+                                  audience:
+                                    nullable: true
+                                    type: string
+                                  expirationSeconds:
+                                    format: int64
+                                    nullable: true
+                                    type: integer
+                                  path:
+                                    type: string
+                                  user:
+                                    format: int64
+                                    nullable: true
+                                    type: integer
+                                required:
+                                - path
+                                type: object
+                            type: object
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
+                    quobyte:
+                      description: quobyte represents a Quobyte mount on the host that shares a pod's lifetime.
+                      nullable: true
+                      properties:
+                        group:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        registry:
+                          type: string
+                        tenant:
+                          nullable: true
+                          type: string
+                        user:
+                          nullable: true
+                          type: string
+                        volume:
+                          type: string
+                      required:
+                      - registry
+                      - volume
+                      type: object
+                    rbd:
+                      description: rbd represents a Rados Block Device mount on the host that shares a pod's lifetime.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        image:
+                          type: string
+                        keyring:
+                          nullable: true
+                          type: string
+                        monitors:
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        pool:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        user:
+                          nullable: true
+                          type: string
+                      required:
+                      - image
+                      - monitors
+                      type: object
+                    scaleIO:
+                      description: scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes
+                        nodes.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        gateway:
+                          type: string
+                        protectionDomain:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretRef:
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        sslEnabled:
+                          nullable: true
+                          type: boolean
+                        storageMode:
+                          nullable: true
+                          type: string
+                        storagePool:
+                          nullable: true
+                          type: string
+                        system:
+                          type: string
+                        volumeName:
+                          nullable: true
+                          type: string
+                      required:
+                      - gateway
+                      - secretRef
+                      - system
+                      type: object
+                    secret:
+                      description: secret represents a secret that should populate this volume.
+                      nullable: true
+                      properties:
+                        defaultMode:
+                          format: int32
+                          maximum: 2147483647
+                          minimum: -2147483648
+                          nullable: true
+                          type: integer
+                        defaultUser:
+                          format: int64
+                          nullable: true
+                          type: integer
+                        items:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              mode:
+                                format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
+                                nullable: true
+                                type: integer
+                              path:
+                                type: string
+                              user:
+                                format: int64
+                                nullable: true
+                                type: integer
+                            required:
+                            - key
+                            - path
+                            type: object
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        optional:
+                          nullable: true
+                          type: boolean
+                        secretName:
+                          nullable: true
+                          type: string
+                      type: object
+                    storageos:
+                      description: storageOS represents a StorageOS volume attached and mounted on Kubernetes nodes.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        readOnly:
+                          nullable: true
+                          type: boolean
+                        secretRef:
+                          nullable: true
+                          properties:
+                            name:
+                              nullable: true
+                              type: string
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        volumeName:
+                          nullable: true
+                          type: string
+                        volumeNamespace:
+                          nullable: true
+                          type: string
+                      type: object
+                    vsphereVolume:
+                      description: vsphereVolume represents a vSphere volume attached and mounted on kubelets host machine.
+                      nullable: true
+                      properties:
+                        fsType:
+                          nullable: true
+                          type: string
+                        storagePolicyID:
+                          nullable: true
+                          type: string
+                        storagePolicyName:
+                          nullable: true
+                          type: string
+                        volumePath:
+                          type: string
+                      required:
+                      - volumePath
+                      type: object
+                  required:
+                  - name
+                  type: object
+                nullable: true
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
             required:
             - image
             type: object

@@ -25,10 +25,13 @@ define generate-chart-and-references
 endef
 
 # The types in the spec and status for which client-go already has apply configurations.
+borrowed-core-types := Affinity ContainerPort ContainerResizePolicy ContainerRestartRule EnvFromSource EnvVarSource Lifecycle \
+	LocalObjectReference PodSecurityContext Probe ResourceRequirements SecurityContext ServiceStatus Toleration \
+	TopologySpreadConstraint Volume VolumeDevice VolumeMount
 borrowed-applyconfigs := \
 	$(foreach type,MetricSpec HorizontalPodAutoscalerBehavior,k8s.io/api/autoscaling/v2.$(type):k8s.io/client-go/applyconfigurations/autoscaling/v2) \
 	$(foreach type,DeploymentStatus,k8s.io/api/apps/v1.$(type):k8s.io/client-go/applyconfigurations/apps/v1) \
-	$(foreach type,EnvFromSource EnvVarSource Probe ResourceRequirements ServiceStatus,k8s.io/api/core/v1.$(type):k8s.io/client-go/applyconfigurations/core/v1)
+	$(foreach type,$(borrowed-core-types),k8s.io/api/core/v1.$(type):k8s.io/client-go/applyconfigurations/core/v1)
 
 define generate-apply-configurations
 	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/applyconfigs

@@ -28,7 +28,9 @@ func lenient(path string, schema map[string]any) {
 		if acceptNumbers(values) {
 			mixValues(schema)
 		}
-		values["nullable"] = true
+		if _, decided := values["nullable"]; !decided {
+			values["nullable"] = true
+		}
 		lenient(path+"{}", values)
 	}
 	if items := at(schema, "items"); items != nil {

@@ -3,9 +3,10 @@
 // declare the list keys, so that the API server merges those lists item by item. They can also add limits that an
 // imported Go type lacks.
 //
-// The command also makes the spec as lenient as built-in kinds are (lenient.go), and removes validation from the statuses
-// that are copied from children (reported.go). Finally, it makes all list keys required, as the API server demands of a
-// CRD, although Kubernetes' Go types mark some of them optional.
+// The command also adapts the schemas of Kubernetes' types in the short fields (borrowed.go), makes the spec as lenient
+// as built-in kinds are (lenient.go), and removes validation from the statuses that are copied from children
+// (reported.go). Finally, it makes all list keys required, as the API server demands of a CRD, although Kubernetes' Go
+// types mark some of them optional.
 //
 // Usage: crdpartial CRD.yaml SCHEMAS.yaml
 //
@@ -54,6 +55,9 @@ func run(crdFile, schemasFile string) error {
 		for _, child := range []string{"deploymentStatus", "serviceStatus"} {
 			acceptChildStatus(at(version, "schema", "openAPIV3Schema", "properties", "status", "properties", child))
 		}
+	}
+	for _, version := range versionsOf(crd) {
+		adaptBorrowedTypes(at(version, "schema", "openAPIV3Schema", "properties", "spec"))
 	}
 	requireKeys(crd)
 	for _, version := range versionsOf(crd) {

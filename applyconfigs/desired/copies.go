@@ -1,0 +1,155 @@
+package desired
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/partial"
+)
+
+// copies holds the values of the short fields that are set, as JSON by name.
+type copies map[string]json.RawMessage
+
+// copiesOf returns the short fields of an Application.
+func copiesOf(app *v1alpha1.Application) (copies, error) {
+	spec := app.Spec
+	spec.Deployment, spec.Service = nil, nil
+	shortOnly := spec.DeepCopy()
+	dropNullQuantities(shortOnly)
+	values, err := convert[copies](shortOnly)
+	if err != nil {
+		return nil, fmt.Errorf("pod with container %s of Application %s/%s: %w", app.ContainerName(), app.Namespace, app.Name, err)
+	}
+	return *values, nil
+}
+
+// asDeployment returns the content of a Deployment with the values of the selected rows at their paths.
+func (c copies) asDeployment(app *v1alpha1.Application, selected func(*shortRow) bool) map[string]any {
+	content := map[string]any{}
+	for i := range shortRows {
+		if row := &shortRows[i]; c[row.name] != nil && selected(row) {
+			objectAt(content, row.in(app))[row.childName()] = c[row.name]
+		}
+	}
+	return content
+}
+
+// objectAt returns the object at a path, which it creates if necessary. A list on the path has only the selected item.
+func objectAt(object map[string]any, path fieldpath.Path) map[string]any {
+	for len(path) > 0 {
+		name, inner := *path[0].FieldName, map[string]any{}
+		path = path[1:]
+		if len(path) == 0 || path[0].Key == nil {
+			if existing, exists := object[name].(map[string]any); exists {
+				inner = existing
+			}
+			object[name], object = inner, inner
+			continue
+		}
+		if items, exists := object[name].([]map[string]any); exists {
+			inner = items[0]
+		}
+		for _, key := range *path[0].Key {
+			inner[key.Name] = key.Value.Unstructured()
+		}
+		object[name], object, path = []map[string]any{inner}, inner, path[1:]
+	}
+	return object
+}
+
+// parse passes the short fields through the parser and the checks of spec.deployment, so that both forms obey the same
+// rules and give the same child. It replaces the values by their normal forms, adds the problems under the names of the
+// short fields, and returns the fields that they set in the Deployment. It skips the basic fields.
+func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, invalid *partial.InvalidError) (*fieldpath.Set, error) {
+	content := c.asDeployment(app, (*shortRow).isParsed)
+	if len(content) == 0 {
+		return fieldpath.NewSet(), nil
+	}
+	raw, err := json.Marshal(content)
+	if err != nil {
+		return nil, fmt.Errorf("encoding the short fields: %w", err)
+	}
+	problems := &partial.InvalidError{}
+	object, err := partial.Parse(types, *DeploymentKind, deploymentField, raw)
+	if err != nil && !errors.As(err, &problems) {
+		return nil, err
+	}
+	stated := fieldpath.NewSet()
+	if object != nil {
+		stated = object.Fields()
+		problems.Join(deploymentOverride.checkReserved(app, object))
+	}
+	for i := range problems.Problems {
+		problems.Problems[i].Path = shortSpelling(app, problems.Problems[i].Path)
+	}
+	invalid.Join(problems)
+	return stated, c.replace(app, object)
+}
+
+// replace sets the parsed fields to their values in a partial Deployment, which may be nil.
+func (c copies) replace(app *v1alpha1.Application, object *partial.Object) (err error) {
+	for _, row := range shortRows {
+		if !row.isParsed() || c[row.name] == nil {
+			continue
+		}
+		delete(c, row.name)
+		if object == nil {
+			continue
+		}
+		if value := object.Value(row.path(app)); value != nil {
+			if c[row.name], err = json.Marshal(value); err != nil {
+				return fmt.Errorf("encoding spec.%s: %w", row.name, err)
+			}
+		}
+	}
+	return nil
+}
+
+// shortSpelling turns the path of a problem in spec.deployment into the path of the short field. A problem of all
+// fields together, such as their size, belongs to the spec.
+func shortSpelling(app *v1alpha1.Application, long string) string {
+	for _, row := range shortRows {
+		rest, isWithin := strings.CutPrefix(long, deploymentField+partial.PathString(row.path(app)))
+		if isWithin && (rest == "" || slices.Contains([]byte(".["), rest[0])) {
+			return "spec." + row.name + rest
+		}
+	}
+	return "spec"
+}
+
+// dropNullQuantities removes the resources whose quantity is null, which would be encoded as "0".
+func dropNullQuantities(spec *v1alpha1.ApplicationSpec) {
+	containers := []*corev1.ResourceRequirements{spec.Resources}
+	for i := range spec.InitContainers {
+		containers = append(containers, spec.InitContainers[i].Resources)
+	}
+	for _, resources := range containers {
+		if resources != nil {
+			resources.Limits, resources.Requests = withoutNulls(resources.Limits), withoutNulls(resources.Requests)
+		}
+	}
+	for i := range spec.Volumes {
+		if ephemeral := spec.Volumes[i].Ephemeral; ephemeral != nil && ephemeral.VolumeClaimTemplate != nil {
+			resources := &ephemeral.VolumeClaimTemplate.Spec.Resources
+			resources.Limits, resources.Requests = withoutNulls(resources.Limits), withoutNulls(resources.Requests)
+		}
+	}
+}
+
+// withoutNulls returns a copy of list without the resources whose quantity is null. A null decodes to the zero
+// Quantity, whereas "0" does not.
+func withoutNulls(list corev1.ResourceList) corev1.ResourceList {
+	rest := list.DeepCopy()
+	maps.DeleteFunc(rest, func(_ corev1.ResourceName, q resource.Quantity) bool { return q == resource.Quantity{} })
+	return rest
+}
