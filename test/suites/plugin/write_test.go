@@ -64,8 +64,7 @@ var _ = Describe("A plugin command that changes ownership", func() {
 		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
 		Expect(syncedMessage(ctx)).To(And(ContainSubstring("remove replicas from the spec"), ContainSubstring(`if "keda" no longer scales it`)))
 
-		By("taking the count once the command names the autoscaler, as status suggests")
-		Expect(plugin(ctx, "status", "web").stdout).To(ContainSubstring("take web --shared --manager=keda"))
+		By("taking the count once the command names the autoscaler, as the condition suggests")
 		succeeds(ctx, "take", "web", "--shared", "--manager=keda", "--yes")
 		givenSynced(ctx, "{image: 'a:1', replicas: 5}")
 	})
