@@ -4,3 +4,8 @@ namePrefix: blue-
 images: [{name: registry.example/web, newTag: "2"}]
 configMapGenerator: [{name: settings, literals: [a=b]}]
 secretGenerator: [{name: keys, literals: [a=b]}]
+replicas: [{name: short, count: 4}]
+labels:
+- {pairs: {team: shop}, includeTemplates: true}
+- {pairs: {tier: front}, includeSelectors: true}
+- {pairs: {not: on-pods}}

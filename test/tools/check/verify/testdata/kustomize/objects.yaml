@@ -42,3 +42,30 @@ apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {name: web}
 spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
+---
+# The same references in the short fields.
+apiVersion: application.mycompany.io/v1alpha1
+kind: Application
+metadata: {name: short}
+spec:
+  image: registry.example/web:1
+  serviceAccountName: web
+  imagePullSecrets: [{name: keys}]
+  podLabels: {own: label}
+  initContainers:
+  - name: first
+    image: registry.example/web:1
+    env: [{name: A, valueFrom: {secretKeyRef: {name: keys, key: a}}}, {name: B, valueFrom: {configMapKeyRef: {name: settings, key: a}}}]
+    envFrom: [{secretRef: {name: keys}}, {configMapRef: {name: settings}}]
+  volumes:
+  - {name: settings, configMap: {name: settings}}
+  - {name: keys, secret: {secretName: keys}}
+  - {name: data, persistentVolumeClaim: {claimName: data}}
+  - {name: both, projected: {sources: [{configMap: {name: settings}}, {secret: {name: keys}}]}}
+  - {name: files, image: {reference: "registry.example/web:1"}}
+---
+# Argo CD's kind of the same name must get neither replicas nor podLabels.
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: short}
+spec: {project: default}
