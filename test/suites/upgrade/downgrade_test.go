@@ -21,7 +21,7 @@ import (
 )
 
 // envOlderOperator is the environment variable for the path of the operator binary of release 0c0e5e89. A checkout may
-// lack the Git history to build that binary, so by default the test simulates its requests.
+// lack the Git history to build that binary, so by default the tests simulate it.
 const envOlderOperator = "OLDER_OPERATOR"
 
 var _ = Describe("After a downgrade to an operator without optional children,", func() {
@@ -54,10 +54,10 @@ var _ = Describe("After a downgrade to an operator without optional children,", 
 	})
 })
 
-// documentedDeletion returns the command with which the upgrade page deletes an Application.
+// documentedDeletion returns the command with which the page on older releases deletes an Application.
 func documentedDeletion() string {
 	GinkgoHelper()
-	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "upgrade.md"))
+	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "older-releases.md"))
 	Expect(err).NotTo(HaveOccurred())
 	found := regexp.MustCompile(`(?m)^ *kubectl delete .*$`).FindAllString(string(page), -1)
 	Expect(found).To(HaveLen(1))
