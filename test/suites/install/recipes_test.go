@@ -1,0 +1,192 @@
+package install
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
+)
+
+// The spec has its own cluster, because it needs the scheduler and the controllers, and taints nodes.
+var _ = Describe("The manual's recipes", Label(onSite), func() {
+	It("each make the Application ready, and have the effect that the page describes", func(ctx SpecContext) {
+		kubectl, err := cluster.KubectlPath()
+		Expect(err).NotTo(HaveOccurred())
+		s := &site{
+			Environment: suite.Start(ctx, harness.Options{Controllers: true, Shipped: true}),
+			path:        filepath.Dir(kubectl) + string(os.PathListSeparator) + os.Getenv("PATH"),
+		}
+		suite.StartOperator(ctx, s.Environment)
+		Expect(s.run(ctx, `kubectl label nodes node-1 node-2 pool=web; kubectl taint nodes node-1 node-2 pool=web:NoSchedule`)).To(Succeed())
+
+		recipes := readRecipes()
+		Expect(slices.Collect(maps.Keys(recipes))).To(ConsistOf(slices.Collect(maps.Keys(recipeChecks))), "each recipe needs a check")
+		results := map[string]recipeResult{}
+		for title, r := range recipes {
+			By("following the recipe " + strconv.Quote(title))
+			results[title] = r.follow(ctx, *s)
+		}
+		Expect(s.run(ctx, "kubectl wait appl --all --all-namespaces --for=condition=Ready --timeout="+harness.Timeout.String())).To(Succeed())
+		for title, check := range recipeChecks {
+			By("checking the recipe " + strconv.Quote(title))
+			result, pods := results[title], &corev1.PodList{}
+			Expect(s.Client.List(ctx, pods, client.InNamespace(result.namespace))).To(Succeed())
+			Expect(pods.Items).To(HaveLen(2))
+			result.pods, result.pod = pods.Items, pods.Items[0].Spec
+			check(ctx, result)
+		}
+	})
+})
+
+// recipeChecks has the expected effect of each recipe, by its title.
+var recipeChecks = map[string]func(context.Context, recipeResult){
+	"Releases that drop no request": func(ctx context.Context, r recipeResult) {
+		main, deployment := r.pod.Containers[0], &appsv1.Deployment{}
+		Expect(main.ReadinessProbe.HTTPGet.Port.IntVal).To(Equal(main.Ports[0].ContainerPort))
+		Expect(main.Lifecycle.PreStop.Sleep.Seconds).To(And(BeNumerically(">", 0), BeNumerically("<", *r.pod.TerminationGracePeriodSeconds)))
+		r.get(ctx, "web", deployment)
+		Expect(deployment.Spec.MinReadySeconds).To(BeEquivalentTo(5))
+	},
+	"A ServiceAccount": func(_ context.Context, r recipeResult) {
+		Expect(r.pod.ServiceAccountName).To(Equal("web"))
+		Expect(r.pod.Volumes).To(BeEmpty(), "admission should not have mounted a token")
+	},
+	"A ConfigMap and a Secret": func(ctx context.Context, r recipeResult) {
+		main, volume, settings, secret := r.pod.Containers[0], r.pod.Volumes[0], &corev1.ConfigMap{}, &corev1.Secret{}
+		Expect(main.VolumeMounts).To(ContainElement(And(HaveField("Name", volume.Name), HaveField("MountPath", "/etc/web"))))
+		r.get(ctx, volume.ConfigMap.Name, settings)
+		Expect(settings.Data).To(HaveKey("level"))
+		r.get(ctx, main.EnvFrom[0].SecretRef.Name, secret)
+		Expect(secret.Data).To(HaveKey("PASSWORD"))
+	},
+	"A private registry": func(ctx context.Context, r recipeResult) {
+		secret := &corev1.Secret{}
+		r.get(ctx, r.pod.ImagePullSecrets[0].Name, secret)
+		registry, _, _ := strings.Cut(r.pod.Containers[0].Image, "/")
+		Expect(string(secret.Data[corev1.DockerConfigJsonKey])).To(HavePrefix(`{"auths":{"` + registry + `":`))
+	},
+	"The restricted Pod Security level": func(ctx context.Context, r recipeResult) {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.namespace, Name: "copy"}, Spec: r.pod}
+		loose := pod.DeepCopy()
+		loose.Spec.Containers[0].SecurityContext = nil
+		Expect(r.Client.Create(ctx, loose, client.DryRunAll)).To(MatchError(ContainSubstring(`violates PodSecurity "restricted`)))
+		Expect(r.Client.Create(ctx, pod, client.DryRunAll)).To(Succeed())
+	},
+	"A sidecar": func(_ context.Context, r recipeResult) {
+		mountsLogs := HaveField("VolumeMounts", ContainElement(HaveField("Name", "logs")))
+		Expect(r.pod.InitContainers).To(ConsistOf(And(mountsLogs, HaveField("RestartPolicy", HaveValue(Equal(corev1.ContainerRestartPolicyAlways))))))
+		Expect(r.pod.Containers).To(ConsistOf(mountsLogs))
+	},
+	"Scheduling": func(_ context.Context, r recipeResult) {
+		Expect(r.pods).To(ConsistOf(HaveField("Spec.NodeName", "node-1"), HaveField("Spec.NodeName", "node-2")))
+		Expect(r.pod.TopologySpreadConstraints).To(ConsistOf(HaveField("LabelSelector", selectLabels(r.pods[0].Labels))))
+	},
+	"An Ingress": func(ctx context.Context, r recipeResult) {
+		ingress, service := &networkingv1.Ingress{}, &corev1.Service{}
+		r.get(ctx, "web", ingress)
+		backend := ingress.Spec.Rules[0].HTTP.Paths[0].Backend.Service
+		r.get(ctx, backend.Name, service)
+		Expect(service.Spec.Ports).To(ContainElement(HaveField("Port", backend.Port.Number)))
+	},
+	"Defaults for many Applications": func(ctx context.Context, r recipeResult) {
+		Expect(r.pod.AutomountServiceAccountToken).To(HaveValue(BeFalse()))
+		Expect(r.pod.Containers[0].Resources.Requests.Memory().String()).To(Equal("64Mi"))
+		Expect(r.run(ctx, `kubectl label --local -f app.yaml defaults=none -o yaml > exempt.yaml; mv exempt.yaml app.yaml`)).To(Succeed())
+		Expect(r.Kubectl(ctx, "kustomize", r.root)).To(And(ContainSubstring("defaults: none"), Not(ContainSubstring("64Mi"))))
+	},
+}
+
+// recipeResult is the state of a recipe's namespace once its Application is ready.
+type recipeResult struct {
+	*site     // its root is the directory of the recipe's files
+	namespace string
+	pods      []corev1.Pod
+	pod       corev1.PodSpec // the spec of the first pod
+}
+
+func (r recipeResult) get(ctx context.Context, name string, object client.Object) {
+	GinkgoHelper()
+	Expect(r.Client.Get(ctx, client.ObjectKey{Namespace: r.namespace, Name: name}, object)).To(Succeed())
+}
+
+// recipe is a section of recipes.md.
+type recipe struct {
+	app      string // the Application at the top of the page
+	commands string
+	yaml     string // fields for the spec, a document to append, or a kustomization
+}
+
+// readRecipes returns the recipes by their title.
+func readRecipes() map[string]recipe {
+	GinkgoHelper()
+	page, err := os.ReadFile(filepath.Join(deploy, "docs", "recipes.md"))
+	Expect(err).NotTo(HaveOccurred())
+	blocks := func(text, language string) (joined string) {
+		for _, match := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(text, -1) {
+			joined += match[1]
+		}
+		return joined
+	}
+	sections := strings.Split(string(page), "\n## ")
+	recipes := map[string]recipe{}
+	for _, text := range sections[1:] {
+		title, _, _ := strings.Cut(text, "\n")
+		recipes[title] = recipe{app: blocks(sections[0], "yaml"), commands: blocks(text, "sh"), yaml: blocks(text, "yaml")}
+	}
+	return recipes
+}
+
+// follow saves the recipe's files in a new directory, and runs its commands and the apply in a new namespace.
+func (r recipe) follow(ctx context.Context, s site) recipeResult {
+	GinkgoHelper()
+	namespace := suite.CreateNamespace(ctx, s.Environment)
+	files, apply := map[string]string{"app.yaml": r.app}, "kubectl apply -f app.yaml"
+	switch {
+	case strings.HasPrefix(r.yaml, "spec:"):
+		files["app.yaml"] = withSpecFields(r.app, r.yaml)
+	case strings.HasPrefix(r.yaml, "---"):
+		files["app.yaml"] += r.yaml
+	default:
+		files["kustomization.yaml"], apply = r.yaml, "kubectl apply -k ."
+	}
+	s.root = GinkgoT().TempDir()
+	for name, content := range files {
+		Expect(os.WriteFile(filepath.Join(s.root, name), []byte(content), 0o600)).To(Succeed())
+	}
+	inNamespace := `kubectl() { command kubectl --warnings-as-errors --namespace=` + namespace + ` "$@"; }` + "\n"
+	Expect(s.run(ctx, inNamespace+strings.ReplaceAll(r.commands, "namespace shop", "namespace "+namespace)+apply)).To(Succeed())
+	return recipeResult{site: &s, namespace: namespace}
+}
+
+// withSpecFields returns a manifest with the fields of another document's spec added to its own.
+func withSpecFields(manifest, fields string) string {
+	GinkgoHelper()
+	var object struct {
+		metav1.TypeMeta `json:",inline"`
+		Metadata        json.RawMessage            `json:"metadata"`
+		Spec            map[string]json.RawMessage `json:"spec"`
+	}
+	Expect(yaml.Unmarshal([]byte(manifest), &object)).To(Succeed())
+	Expect(yaml.Unmarshal([]byte(fields), &object)).To(Succeed())
+	merged, err := yaml.Marshal(object)
+	Expect(err).NotTo(HaveOccurred())
+	return string(merged)
+}
