@@ -267,7 +267,7 @@ func decode(object *unstructured.Unstructured, encoded []byte) (*v1alpha1.Applic
 	case object.GetName() == "":
 		return nil, errors.New("metadata.name is missing")
 	}
-	if err := applications().Validate(object); err != nil {
+	if err := Schema().Validate(object); err != nil {
 		return nil, err
 	}
 	app := &v1alpha1.Application{}

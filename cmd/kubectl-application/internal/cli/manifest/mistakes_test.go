@@ -1,8 +1,12 @@
 package manifest
 
 import (
+	"reflect"
 	"strings"
 	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 )
 
 func readError(t *testing.T, file string) string {
@@ -70,6 +74,57 @@ func TestSyntaxErrorNamesTheLineOfTheFile(t *testing.T) {
 	} {
 		if got := readError(t, file); !strings.Contains(got, want) {
 			t.Errorf("%q:\n got %s\nwant %s", file, got, want)
+		}
+	}
+}
+
+func TestFieldOfAChildGetsThePathToWrite(t *testing.T) {
+	const pod = "spec.deployment.spec.template.spec."
+	for field, want := range map[string]string{
+		"hostNetwork":    "write " + pod + "hostNetwork instead",
+		"hostNetwrk":     "write " + pod + "hostNetwork instead",
+		"workingDir":     "write " + pod + `containers[name="app"].workingDir instead`,
+		"strategy":       "write spec.deployment.spec.strategy instead",
+		"maxSurge":       "write spec.deployment.spec.strategy.rollingUpdate.maxSurge instead",
+		"clusterIP":      "write spec.service.spec.clusterIP instead",
+		"nodePort":       "write spec.service.spec.ports[].nodePort instead",
+		"type":           "write spec.expose instead",
+		"name":           "write spec.containerName instead",
+		"serviceAccount": "write spec.serviceAccountName instead",
+		"containerPort":  "write spec.port instead",
+		"ports":          "write spec.port or spec.servicePort or " + pod + `containers[name="app"].ports or spec.service.spec.ports instead`,
+		"containers":     "directly in the spec, such as spec.image, and further containers in " + pod + "containers",
+		"template":       "directly in the spec, such as spec.image",
+		"annotations":    "write spec.podAnnotations or spec.deployment.metadata.annotations or spec.service.metadata.annotations instead",
+		"limits":         "write spec.resources.limits or ",
+		"fsGroup":        "write spec.podSecurityContext.fsGroup instead",
+		"preStop":        "write spec.lifecycle.preStop",
+		"volume":         "did you mean volumes?",
+	} {
+		got := readError(t, withFields(field+": a"))
+		if !strings.Contains(got, `unknown field "spec.`+field+`"; `) || !strings.Contains(got, want) {
+			t.Errorf("%s:\n got %s\nwant %s", field, got, want)
+		}
+	}
+	if got := readError(t, head+"metadata: {name: web}\nimage: x\nspec: {hostPID: true}\n"); !strings.Contains(got, "write spec.image instead") ||
+		!strings.Contains(got, pod+"hostPID") {
+		t.Errorf("two misplaced fields: %s", got)
+	}
+}
+
+func TestEveryFieldOfAChildIsKnownOrGetsAPath(t *testing.T) {
+	for _, object := range []reflect.Type{
+		reflect.TypeFor[corev1.Container](), reflect.TypeFor[corev1.PodSpec](),
+		reflect.TypeFor[appsv1.DeploymentSpec](), reflect.TypeFor[corev1.ServiceSpec](),
+	} {
+		for field := range object.Fields() {
+			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+			if Schema().Has(name) {
+				continue
+			}
+			if got := readError(t, withFields(name+": a")); !strings.Contains(got, "; write ") {
+				t.Errorf("%s: %s", name, got)
+			}
 		}
 	}
 }

@@ -14,8 +14,8 @@ import (
 //go:embed zz_generated.crd.yaml
 var definition []byte
 
-// applications returns the Application schema from the CRD that is embedded in the plugin.
-var applications = sync.OnceValue(func() *crd.Schema {
+// Schema returns the Application schema from the CRD that is embedded in the plugin.
+var Schema = sync.OnceValue(func() *crd.Schema {
 	parsed := &apiextensionsv1.CustomResourceDefinition{}
 	utilruntime.Must(yaml.Unmarshal(definition, parsed))
 	schema, err := crd.New(parsed.Spec.Versions[0].Schema.OpenAPIV3Schema)

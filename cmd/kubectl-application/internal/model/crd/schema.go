@@ -4,7 +4,6 @@ package crd
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -21,7 +20,6 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Schema is the schema of Applications in one release of the CustomResourceDefinition.
@@ -76,7 +74,7 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 		return invalid(wrong)
 	}
 	if unknown := s.prune(object); len(unknown) > 0 {
-		return fmt.Errorf("unknown field %q%s", printable.Line(unknown[0], maxProblemLength), s.suggest(unknown[0]))
+		return s.unknownFields(unknown)
 	}
 	defaulting.PruneNonNullableNullsWithoutDefaults(object, s.structural)
 	defaulting.Default(object, s.structural)
@@ -100,20 +98,4 @@ func invalid(problems []string) error {
 		lines = append(lines, printable.Line(problem, maxProblemLength))
 	}
 	return fmt.Errorf("it is invalid: %s", strings.Join(lines, "; "))
-}
-
-// suggest returns the hint that ends the error for an unknown field: a similar field name, or advice to update the
-// plugin.
-func (s *Schema) suggest(path string) string {
-	names, parent := strings.Split(path, "."), *s.structural
-	for _, name := range names[:len(names)-1] {
-		name, _, _ = strings.Cut(name, "[")
-		if parent = parent.Properties[name]; parent.Items != nil {
-			parent = *parent.Items
-		}
-	}
-	if nearest := words.DidYouMean(names[len(names)-1], slices.Sorted(maps.Keys(parent.Properties))); nearest != "" {
-		return nearest
-	}
-	return "; if the operator supports this field, update the plugin"
 }

@@ -1,0 +1,47 @@
+package crd
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// unknownFields returns the error for fields that the schema lacks, with a line for each.
+func (s *Schema) unknownFields(paths []string) error {
+	var lines []string
+	for _, path := range paths[:min(len(paths), maxProblems)] {
+		lines = append(lines, fmt.Sprintf("unknown field %q%s", printable.Line(path, maxProblemLength), s.suggest(path)))
+	}
+	return errors.New(strings.Join(lines, "\n"))
+}
+
+// suggest returns the hint that ends the error for an unknown field: the path to write instead, a similar field name,
+// or advice to update the plugin.
+func (s *Schema) suggest(path string) string {
+	names, parent := strings.Split(path, "."), *s.structural
+	for _, name := range names[:len(names)-1] {
+		name, _, _ = strings.Cut(name, "[")
+		if parent = parent.Properties[name]; parent.Items != nil {
+			parent = *parent.Items
+		}
+	}
+	name := names[len(names)-1]
+	similar := words.DidYouMean(name, slices.Sorted(maps.Keys(parent.Properties)))
+	switch {
+	case len(names) == 1 && s.Has(name):
+		return "; write spec." + name + " instead"
+	case len(names) == 2 && names[0] == "spec":
+		if advice := adviceForChildField(name, similar != ""); advice != "" {
+			return "; " + advice
+		}
+	}
+	if similar != "" {
+		return similar
+	}
+	return "; if the operator supports this field, update the plugin"
+}
