@@ -26,15 +26,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// restoredFields are the fields of the main container that a rollback restores. The spec has short fields of the same
-// names.
+// restoredFields are the fields of the main container that a rollback restores. desired.ShortFields says where the spec has
+// them.
 var restoredFields = []string{"image", "command", "args", "env", "envFrom", "resources", "livenessProbe", "readinessProbe", "startupProbe"}
 
 var (
-	specPath    = fieldpath.MakePathOrDie("spec")
-	partialPath = fieldpath.MakePathOrDie("spec", "deployment")
-	envPath     = fieldpath.MakePathOrDie("env")
-	claimsPath  = fieldpath.MakePathOrDie("resources", "claims")
+	envPath    = fieldpath.MakePathOrDie("env")
+	claimsPath = fieldpath.MakePathOrDie("resources", "claims")
 )
 
 // restore plans the edit of the spec that restores a ReplicaSet. In this file, a parameter named field is a path within
@@ -151,7 +149,8 @@ func (p *Plan) foreignOwners(path fieldpath.Path) (owners []managedfields.Manage
 
 // places returns the paths of a field in the Application: as a short field, and in spec.deployment.
 func (p *Plan) places(field fieldpath.Path) (short, partial fieldpath.Path) {
-	return slices.Concat(specPath, field), slices.Concat(partialPath, p.main, field)
+	path := slices.Concat(p.main, field)
+	return spec.ShortPath(p.State.App, path), spec.LongPath(path)
 }
 
 // set writes a field either as a short field or into spec.deployment, and removes it from the other place, because a

@@ -295,7 +295,7 @@ func (c *conflict) copyLiveValue() []*Edit {
 	if exchange := c.exchange(); exchange != nil {
 		return append([]*Edit{exchange}, edits...)
 	}
-	return edits
+	return append(edits, c.addToSpec()...)
 }
 
 // exchange returns the edit that replaces a desired field with the live field that excludes it, such as one probe
