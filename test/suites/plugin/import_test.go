@@ -155,7 +155,7 @@ var _ = Describe("The import command", func() {
 
 		By("releasing a new image, and removing containers, variables, volumes and a probe")
 		Expect(env.MergeYAML(ctx, "kubectl", app, `{spec: {image: "registry.example/shop:2", env: null, readinessProbe: null,
-			deployment: {spec: {template: {spec: null}}}}}`)).To(Succeed())
+			initContainers: null, volumes: null, volumeMounts: null, deployment: {spec: {template: {spec: null}}}}}`)).To(Succeed())
 		Eventually(ctx, func(ctx context.Context) corev1.PodSpec { return theDeployment(ctx).Spec.Template.Spec }).Should(And(
 			HaveField("InitContainers", BeEmpty()), HaveField("Volumes", BeEmpty()),
 			HaveField("Containers", ConsistOf(And(HaveField("Image", "registry.example/shop:2"), HaveField("Env", BeEmpty()),

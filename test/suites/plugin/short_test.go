@@ -1,13 +1,18 @@
 package plugin
 
 import (
+	"context"
+	"fmt"
 	"regexp"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/manifests"
 )
 
 var _ = Describe("The render command", func() {
@@ -24,4 +29,109 @@ var _ = Describe("The render command", func() {
 				HaveField("Reason", v1alpha1.ReasonInvalid), HaveField("Message", ContainSubstring(message))))
 		}).Should(Succeed())
 	})
+})
+
+// withPodFields returns a spec with short fields of each kind: a scalar, an atomic map, a map, keyed lists and an object.
+func withPodFields(image string) string {
+	return fmt.Sprintf(`{image: %q, serviceAccountName: web, nodeSelector: {disk: ssd}, podAnnotations: {example.com/a: ours},
+  podSecurityContext: {runAsUser: 1}, volumes: [{name: config, configMap: {name: ours}}], volumeMounts: [{name: config, mountPath: /c, subPath: ours}],
+  initContainers: [{name: init, image: "init:1", env: [{name: TOKEN, value: secret-ours}]}],
+  deployment: {spec: {template: {spec: {terminationGracePeriodSeconds: 5}}}}}`, image)
+}
+
+// hotfixPodFields changes every field of withPodFields in the Deployment, except the image.
+func hotfixPodFields(ctx context.Context) {
+	GinkgoHelper()
+	edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {metadata: {annotations: {example.com/a: theirs}}, spec: {
+  serviceAccountName: theirs, nodeSelector: {disk: hdd}, securityContext: {runAsUser: 2}, terminationGracePeriodSeconds: 6,
+  volumes: [{name: config, configMap: {name: theirs}}], containers: [{name: app, volumeMounts: [{mountPath: /c, subPath: theirs}]}],
+  initContainers: [{name: init, env: [{name: TOKEN, value: secret-theirs}]}]}}}}`)
+	awaitConflicts(ctx)
+}
+
+var _ = Describe("The short fields of the pod", func() {
+	BeforeEach(func(ctx SpecContext) { givenSynced(ctx, withPodFields("a:1")) })
+
+	It("get the values of a hotfix from keep, in the form that the spec uses, and the next release rolls out", func(ctx SpecContext) {
+		hotfixPodFields(ctx)
+		hotfixed := theDeployment(ctx).Spec.Template
+		succeeds(ctx, "keep", "web", "--all", "--yes")
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Template).To(Equal(hotfixed))
+		spec := theApplication(ctx).Spec
+		Expect([]string{
+			spec.ServiceAccountName, spec.PodAnnotations["example.com/a"], spec.Volumes[0].ConfigMap.Name, spec.VolumeMounts[0].SubPath,
+		}).To(HaveEach("theirs"))
+		Expect(spec.NodeSelector).To(HaveKeyWithValue("disk", "hdd"))
+		Expect(spec.PodSecurityContext.RunAsUser).To(HaveValue(BeEquivalentTo(2)))
+		Expect(spec.TerminationGracePeriodSeconds).To(BeNil())
+		Expect(spec.Deployment.Raw).To(MatchJSON(`{"spec": {"template": {"spec": {"terminationGracePeriodSeconds": 6}}}}`))
+
+		By("releasing another image with the former values")
+		applySpec(ctx, withPodFields("a:2"))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		pods := theDeployment(ctx).Spec.Template.Spec
+		Expect([]string{pods.Containers[0].Image, pods.ServiceAccountName, pods.Volumes[0].ConfigMap.Name}).To(HaveExactElements("a:2", "web", "ours"))
+	})
+
+	It("leave the spec with keep --unset, and the hotfix stays", func(ctx SpecContext) {
+		hotfixPodFields(ctx)
+		hotfixed := theDeployment(ctx).Spec.Template
+		succeeds(ctx, "keep", "web", "--all", "--unset", "--yes")
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Template).To(Equal(hotfixed))
+		Expect(theApplication(ctx).Spec).To(And(HaveField("ServiceAccountName", ""), HaveField("NodeSelector", BeEmpty()),
+			HaveField("PodAnnotations", BeEmpty()), HaveField("PodSecurityContext", BeNil())))
+	})
+
+	It("appear in the reports, where --redact hides the variables of init containers", func(ctx SpecContext) {
+		Expect(succeeds(ctx, "export", "web")).To(And(ContainSubstring("serviceAccountName: web"), ContainSubstring("subPath: ours")))
+		next := writeFile(strings.NewReplacer("secret-ours", "secret-next", "ssd", "nvme").Replace(manifest(withPodFields("a:1"))))
+		expectRedacted := func(args ...string) {
+			GinkgoHelper()
+			Expect(plugin(ctx, args...).stdout).To(ContainSubstring("secret-"), "%v", args)
+			redacted := plugin(ctx, append(args, "--redact")...)
+			Expect(redacted.stdout+redacted.stderr).To(And(ContainSubstring("***"), Not(ContainSubstring("secret-"))), "%v", args)
+		}
+		Expect(plugin(ctx, "diff", "--filename="+next).stdout).To(MatchRegexp(`(?m)^\+ +disk: nvme`))
+		expectRedacted("diff", "--filename="+next)
+		expectRedacted("render", "--filename="+next)
+		expectRedacted("owners", "web")
+		expectRedacted("owners", "web", "--object=application")
+		hotfixPodFields(ctx)
+		expectRedacted("conflicts", "web", "--output=json")
+		expectRedacted("keep", "web", "--all", "--dry-run=server")
+	})
+})
+
+var _ = It("An import moves the pod's fields to the short form only if the cluster's CRD has them", func(ctx SpecContext) {
+	importBothForms := func() (short, long string) {
+		mustKubectl(ctx, "apply", "--filename="+writeFile(manifests.All()["worker"]))
+		imported := plugin(ctx, "import", "--all")
+		Expect(imported.code).To(BeZero(), imported.stderr)
+		Expect(imported.stderr).To(ContainSubstring("no pods will restart"))
+		mustKubectl(ctx, "apply", "--dry-run=server", "--validate=strict", "--filename="+writeFile(imported.stdout))
+		return imported.stdout, succeeds(ctx, "import", "--all", "--long-form")
+	}
+	short, long := importBothForms()
+	Expect(short).To(ContainSubstring("\n  volumes:\n"))
+	Expect(long).To(ContainSubstring("\n          volumes:\n"))
+
+	switchToRelease(ctx, "571a6ade")
+	short, long = importBothForms()
+	Expect(short).To(MatchYAML(long))
+})
+
+var _ = It("The keep command changes nothing if the cluster's CRD lacks spec.servicePort", func(ctx SpecContext) {
+	switchToRelease(ctx, "2a943c5")
+	applySpec(ctx, `{image: "a:1", port: 8080, expose: ClusterIP}`)
+	rendered := pluginWithInput(ctx, kubectl(ctx, "", "get", "appl/web", "--output=yaml", "--namespace="+namespace).stdout, "render", "--filename=-")
+	mustKubectl(ctx, "apply", "--server-side", "--field-manager="+v1alpha1.FieldManager, "--filename="+writeFile(rendered.stdout))
+	patched("json", "deployment/web", `[{"op": "replace", "path": "/spec/template/spec/containers/0/ports/0/containerPort", "value": 9090}]`)(ctx)
+	patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/port", "value": 80}]`)(ctx)
+	conflicts := listConflicts(ctx, "web")
+	Expect(conflicts).NotTo(BeEmpty())
+	Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(Equal(1))
+	Expect(theApplication(ctx).Generation).To(BeEquivalentTo(1))
+	Expect(listConflicts(ctx, "web")).To(HaveLen(len(conflicts)))
 })

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http/httptest"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -35,7 +36,7 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 		all["gitops"], all["web"], all["blog"], "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other, labels: {a: b, a: b}}\n",
 		"apiVersion: v1\nkind: Service\nmetadata: {name: nginx-internal}\nspec: {selector: {app: nginx}, ports: [{port: 8080}]}\n",
 	}, "\n---\n")
-	stdout, stderr, err := run(t, input, "--filename=-")
+	stdout, stderr, err := run(t, input, "--filename=-", "--long-form")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,6 +44,21 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 		t.Errorf("stderr is %q, want %q", stderr, want)
 	}
 	golden.Check(t, "several.yaml", stdout)
+}
+
+func TestLongFormMovesTheNotesOnComputedValuesToStandardError(t *testing.T) {
+	const input = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {a: b}}, template: {
+  metadata: {labels: {a: b}, annotations: {checksum/config: f}}, spec: {serviceAccountName: web, containers: [{name: app, image: a}]}}}}`
+	const note = "The annotation checksum/config of the pods"
+	stdout, stderr, err := run(t, input, "--filename=-")
+	if want := regexp.MustCompile(`\n  # ` + note + `.*\n(  # .*\n)*  podAnnotations:\n`); err != nil || stderr != "" ||
+		!want.MatchString(stdout) || !strings.Contains(stdout, "\n  serviceAccountName: web\n") {
+		t.Errorf("short form: %v\n%s%s", err, stdout, stderr)
+	}
+	stdout, stderr, err = run(t, input, "--filename=-", "--long-form")
+	if err != nil || strings.Contains(stdout, note) || !strings.Contains(stderr, note) || !strings.Contains(stdout, "\n          serviceAccountName: web\n") {
+		t.Errorf("long form: %v\n%s%s", err, stdout, stderr)
+	}
 }
 
 func TestNamespaceFlagFillsInAMissingNamespace(t *testing.T) {

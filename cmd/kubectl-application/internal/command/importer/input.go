@@ -90,16 +90,19 @@ func (o *options) autoscalers(ctx context.Context, c *kube.Client) importing.Aut
 	}
 }
 
-// schema returns the schema of the cluster's CRD. It returns nil, which selects the plugin's embedded CRD, if the
-// client is nil or the schema cannot be read.
+// schema returns the schema of the cluster's CRD. It returns that of the plugin's embedded CRD if the client is nil or
+// the schema cannot be read.
 func (o *options) schema(c *kube.Client) *crd.Schema {
 	if c == nil {
-		return nil
+		return manifest.Schema()
 	}
 	schema, err := crd.Read(c)
 	if err != nil {
 		fmt.Fprintf(o.factory.ErrOut,
 			"Warning: the Application may have fields that the cluster's CRD lacks, because its OpenAPI schema cannot be read: %v\n", err)
+	}
+	if schema == nil {
+		return manifest.Schema()
 	}
 	return schema
 }

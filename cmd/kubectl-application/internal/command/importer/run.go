@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -51,6 +52,9 @@ func (o *options) run(ctx context.Context, args []string) error {
 	}
 	b := &batch{options: o, brief: o.all || len(sources) > 1 && c != nil}
 	planner := &importing.Planner{Adopt: o.adopt, All: o.all, FromFiles: !fromCluster, Target: o.factory.Target, Schema: o.schema(c)}
+	if o.longForm {
+		planner.Form = conversion.LongForm
+	}
 	if dryRuns {
 		planner.Client = c
 		if planner.DryCreate, err = o.factory.DryCreate(c); err != nil {
@@ -94,6 +98,9 @@ func (b *batch) show(p *plan, n, total int) error {
 	}
 	if p.Warning != "" {
 		b.printLine("Warning: " + p.Reference() + ": " + p.Warning)
+	}
+	for _, note := range p.Notes {
+		b.printLine("Warning: " + p.Reference() + ": " + note.Text)
 	}
 	if b.brief {
 		b.progress(p, n, total, p.Summary())

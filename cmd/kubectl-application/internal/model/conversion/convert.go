@@ -32,6 +32,7 @@ type Note struct {
 
 // converter holds the state of one conversion.
 type converter struct {
+	form  Form
 	types apimanagedfields.TypeConverter
 	// schema is the cluster's CRD, or nil for the plugin's own. unsupported collects the paths that it lacks.
 	schema      *crd.Schema
@@ -48,16 +49,18 @@ func (c *converter) note(field, format string, args ...any) {
 // FromChildren returns the Application that reproduces a Deployment and a Service, which may be nil. Types has the
 // schemas of both. The Application uses only the fields of the given CRD, or of the plugin's own if that is nil. It
 // leaves out a Service that an older CRD cannot express.
-func FromChildren(schema *crd.Schema, types apimanagedfields.TypeConverter, deployment, service *unstructured.Unstructured) (*Result, error) {
-	whole := &converter{types: types, schema: schema, unsupported: sets.New[string]()}
+func FromChildren(
+	form Form, schema *crd.Schema, types apimanagedfields.TypeConverter, deployment, service *unstructured.Unstructured,
+) (*Result, error) {
+	whole := &converter{form: form, types: types, schema: schema, unsupported: sets.New[string]()}
 	result, err := whole.fromChildren(deployment, service)
 	if !errors.Is(err, errNoApplication) || !whole.isForOlderCRD() {
 		return result, err
 	}
-	if _, err := FromChildren(nil, types, deployment, service); err != nil {
+	if _, err := FromChildren(LongForm, nil, types, deployment, service); err != nil {
 		return nil, err // the CRD is not the cause
 	}
-	alone := &converter{types: types, schema: schema, unsupported: sets.New[string]()}
+	alone := &converter{form: form, types: types, schema: schema, unsupported: sets.New[string]()}
 	if result, err = alone.fromChildren(deployment, nil); err != nil {
 		return nil, fmt.Errorf("%w Deployment %s, because %s: upgrade the operator first",
 			errNoApplication, deployment.GetName(), OlderCRD(sets.List(alone.unsupported)))
@@ -88,6 +91,9 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 	app, err := c.convert()
 	if err != nil {
 		return nil, err
+	}
+	if c.form == ShortForm {
+		app = c.shorten(app)
 	}
 	return &Result{App: app, Notes: c.notes, Computed: c.computedNotes(app)}, nil
 }

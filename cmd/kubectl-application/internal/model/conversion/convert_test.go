@@ -32,7 +32,7 @@ func TestConvertedApplicationReproducesManifest(t *testing.T) {
 	for name, manifest := range all {
 		t.Run(name, func(t *testing.T) {
 			deployment, service := parse(t, manifest)
-			result, err := FromChildren(nil, types, deployment, service)
+			result, err := FromChildren(LongForm, nil, types, deployment, service)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -130,7 +130,7 @@ func TestIneffectiveServiceFieldsAreOmitted(t *testing.T) {
 ---
 {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: `+kind+`, externalName: a.example.com, loadBalancerIP: 192.0.2.1,
   selector: {app: web}, ports: [{name: app, port: 80, targetPort: app}]}}`)
-		result, err := FromChildren(nil, types, deployment, service)
+		result, err := FromChildren(ShortForm, nil, types, deployment, service)
 		if err != nil {
 			t.Fatal(err)
 		}

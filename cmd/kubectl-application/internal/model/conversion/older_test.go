@@ -64,7 +64,7 @@ spec:
 		}
 		return built.Object
 	}
-	short, err := FromChildren(nil, types, deployment, nil)
+	short, err := FromChildren(ShortForm, nil, types, deployment, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ spec:
 		if unsupported, _ := Unsupported(schema, short.App); !reflect.DeepEqual(unsupported, []string{"spec." + path}) {
 			t.Errorf("%s: the short form has the unsupported fields %q", path, unsupported)
 		}
-		long, err := FromChildren(schema, types, deployment, nil)
+		long, err := FromChildren(ShortForm, schema, types, deployment, nil)
 		if err != nil {
 			t.Fatalf("%s: %v", path, err)
 		}

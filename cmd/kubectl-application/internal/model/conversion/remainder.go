@@ -73,14 +73,19 @@ func addProtocols(object *runtime.RawExtension) error {
 			ports = append(ports, items(container["ports"])...)
 		}
 	}
+	withProtocol(ports)
+	var err error
+	object.Raw, err = json.Marshal(content.Object)
+	return err
+}
+
+// withProtocol writes the protocol into the ports that use the default, TCP.
+func withProtocol(ports []map[string]any) {
 	for _, port := range ports {
 		if isTCP(port) {
 			port["protocol"] = string(corev1.ProtocolTCP)
 		}
 	}
-	var err error
-	object.Raw, err = json.Marshal(content.Object)
-	return err
 }
 
 // isIdentity reports whether a field identifies the object: its API version, kind, name or namespace.

@@ -67,7 +67,7 @@ func TestFieldsOfControllersAreOmitted(t *testing.T) {
 					template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, ports: [{containerPort: 8080}]}]}}}}`)
 				service = before
 			}
-			result, err := FromChildren(nil, types, deployment, service)
+			result, err := FromChildren(LongForm, nil, types, deployment, service)
 			if err != nil {
 				t.Fatal(err)
 			}

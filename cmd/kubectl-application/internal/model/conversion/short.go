@@ -11,14 +11,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// base returns an Application with all short fields except the ports and the selector, for which convert tries several
-// choices.
+// base returns an Application with the short fields of the long form, except the ports and the selector, for which convert
+// tries several choices.
 func (c *converter) base() (*v1alpha1.Application, error) {
 	if name := c.deployment.GetName(); len(validation.IsDNS1035Label(name)) > 0 {
 		return nil, fmt.Errorf("%s is not a valid Application name: it must have at most 63 lower case letters, digits or '-', and begin with a letter. "+
@@ -37,19 +37,14 @@ func (c *converter) base() (*v1alpha1.Application, error) {
 		app.Spec.ContainerName = name
 	}
 	spec := map[string]any{}
-	for field, value := range main {
-		path := fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", name), field)
-		source, exists := desired.SourcesOf(app).Of(desired.DeploymentKind.Kind, path)
-		if exists && source.Copied && source.Partial == "" {
-			spec[*source.Path[len(source.Path)-1].FieldName] = value
+	for _, field := range desired.ShortFields(app) {
+		if value := ownership.ValueAt(c.deployment.Object, field.Path); value != nil && slices.Contains(longFormFields, field.Name) {
+			spec[field.Name] = value
 		}
 	}
 	if resources, ok := spec["resources"].(map[string]any); ok && resources["claims"] != nil {
 		// spec.resources does not accept claims. They go into the partial Deployment, with the pod's resourceClaims.
 		spec["resources"] = map[string]any{"limits": resources["limits"], "requests": resources["requests"]}
-	}
-	if replicas, exists, _ := unstructured.NestedFieldNoCopy(c.deployment.Object, "spec", "replicas"); exists {
-		spec["replicas"] = replicas
 	}
 	encoded, err := json.Marshal(spec)
 	if err == nil {

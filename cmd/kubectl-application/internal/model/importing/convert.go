@@ -26,8 +26,8 @@ const orphanNote = "The Deployment and the Service are kept if this Application 
 
 // convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit. A nil
 // schema is the plugin's own.
-func (s *Source) convert(ctx context.Context, create defaults.Create, schema *crd.Schema) (*conversion.Result, error) {
-	result, err := conversion.FromChildren(schema, appobject.TypesOf(appobject.Deployment),
+func (s *Source) convert(ctx context.Context, create defaults.Create, schema *crd.Schema, form conversion.Form) (*conversion.Result, error) {
+	result, err := conversion.FromChildren(form, schema, appobject.TypesOf(appobject.Deployment),
 		s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
 	if err != nil {
 		return nil, err

@@ -34,6 +34,7 @@ type Planner struct {
 	DryCreate defaults.Create
 	// Schema is the cluster's CRD, or nil for the plugin's own.
 	Schema *crd.Schema
+	Form   conversion.Form
 	// Adopt, All and FromFiles are set by --adopt, --all and --filename.
 	Adopt, All, FromFiles bool
 	// Target selects the cluster in the commands that errors suggest.
@@ -47,6 +48,8 @@ type Plan struct {
 	Client *kube.Client
 	// Document is the Application as YAML.
 	Document []byte
+	// Notes are the notes that are not in the document.
+	Notes []conversion.Note
 	// Application is the object to create, or the stored one if Exists is set.
 	Application *unstructured.Unstructured
 	Exists      bool
@@ -106,11 +109,15 @@ func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 
 // planCreation converts the source and, if there is a client, checks the new Application in dry runs.
 func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
-	result, err := p.convert(ctx, pl.DryCreate, pl.Schema)
+	result, err := p.convert(ctx, pl.DryCreate, pl.Schema, pl.Form)
 	if err != nil {
 		return err
 	}
-	result.Notes = append(result.Notes, result.Computed...)
+	if pl.Form == conversion.LongForm { // its document does not change between releases
+		p.Notes = result.Computed
+	} else {
+		result.Notes = append(result.Notes, result.Computed...)
+	}
 	if p.Client == nil {
 		result.Notes = append(result.Notes, p.labelNotes(result.App)...)
 	}

@@ -33,7 +33,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *predi
 		t.Fatal(err)
 	}
 	types := appobject.TypesOf(appobject.Deployment)
-	result, err := conversion.FromChildren(nil, types, deployment, nil)
+	result, err := conversion.FromChildren(conversion.ShortForm, nil, types, deployment, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

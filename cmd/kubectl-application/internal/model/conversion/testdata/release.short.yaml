@@ -1,0 +1,49 @@
+apiVersion: application.mycompany.io/v1alpha1
+kind: Application
+metadata:
+  name: rel-api
+spec:
+  image: registry.example/api:1.2.3
+  containerName: api
+  imagePullPolicy: IfNotPresent
+  livenessProbe:
+    httpGet:
+      path: /
+      port: http
+  readinessProbe:
+    httpGet:
+      path: /
+      port: http
+  securityContext: {}
+  serviceAccountName: default
+  podLabels:
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/version: 1.2.3
+    helm.sh/chart: api-1.2.3
+  podAnnotations:
+    checksum/config: abc
+    prometheus.io/scrape: "true"
+  podSecurityContext: {}
+  port: 80
+  portName: http
+  expose: ClusterIP
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: rel
+      app.kubernetes.io/name: api
+  deployment:
+    metadata:
+      annotations:
+        checksum/config: abc
+      labels:
+        app.kubernetes.io/instance: rel
+        app.kubernetes.io/name: api
+        app.kubernetes.io/version: 1.2.3
+        helm.sh/chart: api-1.2.3
+    spec:
+      revisionHistoryLimit: 3
+  service:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: rel
+        app.kubernetes.io/name: api
