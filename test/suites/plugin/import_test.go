@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -203,7 +204,8 @@ var _ = Describe("The import command", func() {
 		before := theDeployment(ctx).Spec
 		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes")
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
-		Expect(adopted.stdout).To(And(ContainSubstring("- name: LEVEL\n"), Not(ContainSubstring("monday")),
+		unwrapped := regexp.MustCompile(`\n *# `).ReplaceAllString(adopted.stdout, " ")
+		Expect(unwrapped).To(And(ContainSubstring("- name: LEVEL\n"), Not(ContainSubstring("monday")),
 			ContainSubstring("The pods keep the annotation cattle.io/timestamp, which is not in the spec because Rancher manages it."),
 			ContainSubstring("Container server keeps the variable STAKATER_DB_SECRET, which is not in the spec because Reloader manages it.")))
 		Expect(adopted.stderr).To(And(ContainSubstring("Adopting deployment/web changes nothing"),
