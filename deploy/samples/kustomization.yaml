@@ -4,3 +4,4 @@ resources:
 - namespace.yaml
 - web.yaml
 - catalog.yaml
+- checkout.yaml

@@ -3,15 +3,16 @@ kind: Application
 metadata: {name: resources-and-probes}
 spec:
   image: nginxinc/nginx-unprivileged:1.29
+  securityContext: {runAsNonRoot: true}
+  lifecycle: {preStop: {sleep: {seconds: 5}}}
+  terminationGracePeriodSeconds: 60
   deployment:
     spec:
       template:
         spec:
-          terminationGracePeriodSeconds: 60
           containers:
-          - name: app              # adds fields to the container that runs spec.image
-            securityContext: {runAsNonRoot: true}
-            lifecycle: {preStop: {sleep: {seconds: 5}}}
+          - name: app              # the container of spec.image: this adds to it
+            terminationMessagePolicy: FallbackToLogsOnError
           - name: exporter         # any other name adds a container
             image: prom/statsd-exporter:v0.28.0
             resources: {limits: {memory: 64Mi}}

@@ -4,13 +4,11 @@ metadata: {name: spread}
 spec:
   image: nginxinc/nginx-unprivileged:1.29
   replicas: 3
+  topologySpreadConstraints:
+  - topologyKey: topology.kubernetes.io/zone
+    whenUnsatisfiable: ScheduleAnyway
+    maxSkew: 1
+    labelSelector: {matchLabels: {app: spread}}
   deployment:
     spec:
       strategy: {type: Recreate}
-      template:
-        spec:
-          topologySpreadConstraints:
-          - topologyKey: topology.kubernetes.io/zone
-            whenUnsatisfiable: ScheduleAnyway
-            maxSkew: 1
-            labelSelector: {matchLabels: {app: spread}}

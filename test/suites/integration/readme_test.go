@@ -15,14 +15,13 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// readmeExamples returns the manifests in the section "Any other field" of apis/README.md, keyed by Application name.
+// readmeExamples returns the manifests from the section "Fields of the pod" of apis/README.md onwards, keyed by Application name.
 func readmeExamples() map[string]string {
 	GinkgoHelper()
 	readme, err := os.ReadFile("../../../apis/README.md")
 	Expect(err).NotTo(HaveOccurred())
-	_, section, found := strings.Cut(string(readme), "\n## Any other field\n")
-	Expect(found).To(BeTrue(), "apis/README.md should have the section Any other field")
-	section, _, _ = strings.Cut(section, "\n## ")
+	_, section, found := strings.Cut(string(readme), "\n## Fields of the pod\n")
+	Expect(found).To(BeTrue(), "apis/README.md should have the section Fields of the pod")
 	manifests := map[string]string{}
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, -1) {
 		app := &v1alpha1.Application{}
@@ -32,7 +31,7 @@ func readmeExamples() map[string]string {
 	return manifests
 }
 
-var _ = Describe("The partial-object examples in apis/README.md", func() {
+var _ = Describe("The examples in apis/README.md", func() {
 	It("produce the documented children when applied verbatim", func(ctx SpecContext) {
 		manifests := readmeExamples()
 		expected := map[string]func(deployment *appsv1.Deployment, service *corev1.Service){

@@ -48,7 +48,8 @@ func TestSamplesUseANonRootImage(t *testing.T) {
 			return err
 		}
 		app := &v1alpha1.Application{}
-		if err := yaml.UnmarshalStrict(content, app); err != nil {
+		documents := strings.Split(string(content), "---\n") // the Application follows the objects that it refers to
+		if err := yaml.UnmarshalStrict([]byte(documents[len(documents)-1]), app); err != nil {
 			return err
 		}
 		count++
