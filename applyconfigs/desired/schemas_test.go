@@ -12,11 +12,13 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // TestCRDDeclaresSameListKeysAsKubernetes checks that the CRD declares the same keyed lists, with the same keys, in
@@ -50,6 +52,66 @@ func TestCRDDeclaresSameListKeysAsKubernetes(t *testing.T) {
 			t.Errorf("the keyed lists of %s and %s differ (-want +got):\n%s", kind.Kind, field, diff)
 		}
 	}
+}
+
+// TestShortFieldsHaveTheSchemaOfTheirPath checks that each copied field has the same nested fields, list keys and atomic
+// values in the CRD as in a Deployment, so that managers can share an Application as they can share a Deployment.
+func TestShortFieldsHaveTheSchemaOfTheirPath(t *testing.T) {
+	scheme := runtime.NewScheme()
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	own, ownTypes := v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind), applyconfigs.NewTypeConverter(scheme)
+	for _, field := range movableFields() {
+		want := shapeAt(t, childTypes, field.Kind.GroupVersionKind, field.Path)
+		got := shapeAt(t, ownTypes, own, fieldpath.MakePathOrDie("spec", field.Name))
+		// The API server permits only labels and annotations in the metadata of a claim template.
+		maps.DeleteFunc(want, func(path, _ string) bool {
+			_, inMetadata, found := strings.Cut(path, ".volumeClaimTemplate.metadata.")
+			return found && inMetadata != "labels" && inMetadata != "annotations"
+		})
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("spec.%s differs from %s (-Deployment +CRD):\n%s", field.Name, field.Path, diff)
+		}
+	}
+}
+
+// shapeAt maps the fields below a path of a kind to their merge strategies.
+func shapeAt(t *testing.T, types apimanagedfields.TypeConverter, kind schema.GroupVersionKind, path fieldpath.Path) map[string]string {
+	t.Helper()
+	root, err := ownership.Empty(types, kind)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ref := root.TypeRef()
+	for _, element := range path {
+		if atom, _ := root.Schema().Resolve(ref); element.FieldName == nil {
+			ref = atom.List.ElementType
+		} else {
+			field, _ := atom.Map.FindField(*element.FieldName)
+			ref = field.Type
+		}
+	}
+	shape := map[string]string{}
+	var walk func(path string, ref smdschema.TypeRef, inAtomic bool)
+	walk = func(path string, ref smdschema.TypeRef, inAtomic bool) {
+		switch atom, _ := root.Schema().Resolve(ref); {
+		case atom.Scalar != nil && !strings.HasSuffix(path, ".limits") && !strings.HasSuffix(path, ".requests"): // untyped maps in the CRD
+			shape[path] = "scalar"
+		case atom.Map != nil:
+			atomic := inAtomic || atom.Map.ElementRelationship == smdschema.Atomic
+			shape[path] = fmt.Sprint("atomic: ", atomic)
+			for _, field := range atom.Map.Fields {
+				walk(path+"."+field.Name, field.Type, atomic)
+			}
+		case atom.List != nil:
+			atomic := inAtomic || atom.List.ElementRelationship == smdschema.Atomic
+			shape[path] = fmt.Sprint("atomic: ", atomic, ", keys: ", atom.List.Keys)
+			walk(path+"[]", atom.List.ElementType, atomic)
+		}
+	}
+	walk("", ref, false)
+	return shape
 }
 
 // keyedLists maps the path of each keyed list of a kind to its keys and their defaults.

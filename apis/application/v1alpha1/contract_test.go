@@ -142,7 +142,10 @@ func TestJSONNamesOfFieldsAreStable(t *testing.T) {
 		of   reflect.Type
 		want string
 	}{
-		{reflect.TypeFor[v1alpha1.ApplicationSpec](), "image containerName imagePullPolicy command args env envFrom resources livenessProbe readinessProbe startupProbe replicas port portName servicePort expose serviceName autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
+		{reflect.TypeFor[v1alpha1.ApplicationSpec](), "image containerName imagePullPolicy command args env envFrom resources livenessProbe readinessProbe startupProbe " +
+			"lifecycle securityContext volumeMounts volumes initContainers serviceAccountName automountServiceAccountToken imagePullSecrets podLabels " +
+			"podAnnotations podSecurityContext nodeSelector tolerations affinity topologySpreadConstraints terminationGracePeriodSeconds minReadySeconds " +
+			"replicas port portName servicePort expose serviceName autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
 		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address optionalChildren deploymentStatus mutationDigest serviceStatus conditions conflictCount conflicts"},
 		{reflect.TypeFor[v1alpha1.FieldConflict](), "kind name field manager operation subresource apiVersion"},
 	} {

@@ -89,9 +89,9 @@ var _ = Describe("A spec edit that could interrupt traffic", func() {
 	)
 })
 
-var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rejected and changes no pod", func(ctx SpecContext, field string) {
+var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rejected and changes no pod", func(ctx SpecContext, field, template string) {
 	account := strings.Split(harness.OperatorUser, ":")
-	spec := partialPod("{" + field + ": " + account[3] + "}")
+	spec := strings.Replace(template, "%", account[3], 1)
 	given(ctx, spec) // in the test namespace, the same name refers to a different ServiceAccount
 
 	namespace = account[2]
@@ -99,11 +99,12 @@ var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rej
 	before := mustGet(ctx, deployment)
 	write(ctx, spec)
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonInvalid,
-		ContainSubstring("spec.deployment.spec.template.spec.%s: this is the operator's own ServiceAccount", field)))
+		ContainSubstring("%s: this is the operator's own ServiceAccount", field)))
 	Expect(mustGet(ctx, deployment)).To(Equal(before))
 },
-	Entry("when set in serviceAccountName", "serviceAccountName"),
-	Entry("when set in the deprecated field serviceAccount", "serviceAccount"),
+	Entry("when set in the short field", "spec.serviceAccountName", "{image: registry.example/web:1, serviceAccountName: %}"),
+	Entry("when set in serviceAccountName", "spec.deployment.spec.template.spec.serviceAccountName", partialPod("{serviceAccountName: %}")),
+	Entry("when set in the deprecated field serviceAccount", "spec.deployment.spec.template.spec.serviceAccount", partialPod("{serviceAccount: %}")),
 )
 
 var _ = It("An oversized Application and its Deployment are read from the API server instead of the cache, and stay in sync", func(ctx SpecContext) {

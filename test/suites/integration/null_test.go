@@ -21,6 +21,23 @@ const nullSpec = `image: registry.example/web:1
   livenessProbe:
   readinessProbe:
   startupProbe:
+  lifecycle:
+  securityContext:
+  volumeMounts:
+  volumes:
+  initContainers:
+  serviceAccountName:
+  automountServiceAccountToken:
+  imagePullSecrets:
+  podLabels:
+  podAnnotations:
+  podSecurityContext:
+  nodeSelector:
+  tolerations:
+  affinity:
+  topologySpreadConstraints:
+  terminationGracePeriodSeconds:
+  minReadySeconds:
   port:
   expose:
   conflictPolicy:

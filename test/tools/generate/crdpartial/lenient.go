@@ -34,6 +34,7 @@ func lenient(path string, schema map[string]any) {
 		lenient(path+"{}", values)
 	}
 	if items := at(schema, "items"); items != nil {
+		boundNumbers(items)
 		lenient(path+"[]", items)
 	}
 }

@@ -2885,6 +2885,8 @@ spec:
                               values:
                                 items:
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                                 nullable: true
                                 type: array
