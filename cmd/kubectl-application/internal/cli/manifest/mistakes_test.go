@@ -53,6 +53,13 @@ func TestWrongValueIsExplainedWithTheFormToWrite(t *testing.T) {
 	}
 }
 
+func TestLabelThatIsNotAStringIsExplained(t *testing.T) {
+	const want = "metadata.labels.version must be a string, not a number: put the value in quotes"
+	if got := readError(t, head+"metadata: {name: web, labels: {version: 1.5}}\nspec: {image: x}\n"); !strings.Contains(got, want) {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestSyntaxErrorNamesTheLineOfTheFile(t *testing.T) {
 	const valid = head + "metadata: {name: web}\nspec:\n  image: x\n"
 	for file, want := range map[string]string{
@@ -91,6 +98,7 @@ func TestFieldOfAChildGetsThePathToWrite(t *testing.T) {
 		"type":           "write spec.expose instead",
 		"name":           "write spec.containerName instead",
 		"serviceAccount": "write spec.serviceAccountName instead",
+		"targetPort":     "write spec.port instead",
 		"containerPort":  "write spec.port instead",
 		"ports":          "write spec.port or spec.servicePort or " + pod + `containers[name="app"].ports or spec.service.spec.ports instead`,
 		"containers":     "directly in the spec, such as spec.image, and further containers in " + pod + "containers",

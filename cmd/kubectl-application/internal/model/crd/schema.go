@@ -70,6 +70,7 @@ const maxProblems, maxProblemLength = 10, 400
 func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	object := application.DeepCopy().Object
 	var wrong valueProblems
+	wrong.find("metadata", metadataSchema(), object["metadata"])
 	if wrong.find("", s.structural, object); len(wrong) > 0 { // first, because the keys of a misplaced map count as unknown fields
 		return invalid(wrong)
 	}

@@ -50,6 +50,13 @@ func (p *valueProblems) find(path string, schema *structuralschema.Structural, v
 	}
 }
 
+// metadataSchema describes the labels and annotations, which the schema of a CustomResourceDefinition omits.
+func metadataSchema() *structuralschema.Structural {
+	texts := structuralschema.Structural{AdditionalProperties: &structuralschema.StructuralOrBool{Structural: &structuralschema.Structural{}}}
+	texts.Type, texts.AdditionalProperties.Structural.Type = objectType, stringType
+	return &structuralschema.Structural{Properties: map[string]structuralschema.Structural{"labels": texts, "annotations": texts}}
+}
+
 // entriesOf returns the schema of a map's values, or nil if the schema does not describe a map.
 func entriesOf(schema *structuralschema.Structural) *structuralschema.Structural {
 	if schema.AdditionalProperties == nil {
