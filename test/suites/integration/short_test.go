@@ -71,7 +71,8 @@ var _ = Describe("The short fields", func() {
 		eventuallySynced(ctx)
 		waitForQuiet()
 
-		Expect(env.OperatorRequests(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Writes())).To(BeEmpty())
+		Expect(env.OperatorRequests(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace),
+			cluster.Except(cluster.WithVerb("list", "watch")))).To(BeEmpty(), "not even a read or a dry run")
 		Expect(mustGet(ctx, deployment)).To(Equal(before))
 	})
 
