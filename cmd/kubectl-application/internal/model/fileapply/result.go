@@ -98,7 +98,7 @@ func (r *Result) applyServerSide(ctx context.Context, c *kube.Client, live, conf
 			return err
 		}
 		r.Warning = fmt.Sprintf("other managers own fields of the Application itself, so an apply as %q would conflict: %s. "+
-			"This diff assumes --force-conflicts; if another manager applies the file, name it with --field-manager", r.Method.Manager, list(found))
+			"This diff assumes that the apply is forced; if another manager applies the file, name it with --field-manager", r.Method.Manager, list(found))
 	}
 	r.Application, err = overwritten(live, intent)
 	return err
