@@ -4938,7 +4938,6 @@ spec:
                           type: boolean
                         volumeAttributes:
                           additionalProperties:
-                            nullable: false
                             type: string
                           nullable: true
                           type: object
@@ -5057,13 +5056,11 @@ spec:
                               properties:
                                 annotations:
                                   additionalProperties:
-                                    nullable: false
                                     type: string
                                   nullable: true
                                   type: object
                                 labels:
                                   additionalProperties:
-                                    nullable: false
                                     type: string
                                   nullable: true
                                   type: object
@@ -5254,7 +5251,6 @@ spec:
                           type: string
                         options:
                           additionalProperties:
-                            nullable: false
                             type: string
                           nullable: true
                           type: object

@@ -182,7 +182,7 @@ spec:
         description: 'Another client keeps reverting the operator''s writes, so the operator writes less
           often. Begin with: kubectl get appl --all-namespaces --output wide'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationsthrottled
-        summary: 'Writes for {{ "{{" }} $value }} Applications keep being reverted: {{ "{{" }} $labels.reason }}'
+        summary: '{{ "{{" }} $value }} Applications keep being reverted: {{ "{{" }} $labels.reason }}'
       expr: max by (namespace, reason) (last_over_time(application_operator_application_conditions{condition="Synced",reason=~"Throttled|OrderContested"}[2m]))
         > 0
       for: 10m

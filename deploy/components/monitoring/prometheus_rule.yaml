@@ -92,7 +92,7 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "Writes for {{ $value }} Applications keep being reverted: {{ $labels.reason }}"
+        summary: "{{ $value }} Applications keep being reverted: {{ $labels.reason }}"
         description: "Another client keeps reverting the operator's writes, so the operator writes less often. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
     - alert: ApplicationsFailed

@@ -314,7 +314,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: ops, reason: Throttled}
       exp_annotations:
-        summary: "Writes for 3 Applications keep being reverted: Throttled"
+        summary: "3 Applications keep being reverted: Throttled"
         description: "Another client keeps reverting the operator's writes, so the operator writes less often. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
 - name: ApplicationDriftKeepsComing fires for repeated drift repairs
@@ -362,7 +362,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: ops, reason: Throttled}
       exp_annotations:
-        summary: "Writes for 2 Applications keep being reverted: Throttled"
+        summary: "2 Applications keep being reverted: Throttled"
         description: "Another client keeps reverting the operator's writes, so the operator writes less often. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
   - eval_time: 15m

@@ -28,7 +28,10 @@ func lenient(path string, schema map[string]any) {
 		if acceptNumbers(values) {
 			mixValues(schema)
 		}
-		if _, decided := values["nullable"]; !decided {
+		if values["nullable"] == false {
+			// The API server does not store "nullable: false", so a second manager's apply of the same CRD would conflict.
+			delete(values, "nullable")
+		} else {
 			values["nullable"] = true
 		}
 		lenient(path+"{}", values)

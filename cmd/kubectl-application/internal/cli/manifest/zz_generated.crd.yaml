@@ -5080,7 +5080,6 @@ spec:
                           type: boolean
                         volumeAttributes:
                           additionalProperties:
-                            nullable: false
                             type: string
                           nullable: true
                           type: object
@@ -5202,13 +5201,11 @@ spec:
                               properties:
                                 annotations:
                                   additionalProperties:
-                                    nullable: false
                                     type: string
                                   nullable: true
                                   type: object
                                 labels:
                                   additionalProperties:
-                                    nullable: false
                                     type: string
                                   nullable: true
                                   type: object
@@ -5400,7 +5397,6 @@ spec:
                           type: string
                         options:
                           additionalProperties:
-                            nullable: false
                             type: string
                           nullable: true
                           type: object
