@@ -6,7 +6,7 @@ metadata:
 spec:
   image: nginxinc/nginx-unprivileged:1.29  # the only required field
   replicas: 3            # absent: not owned; an autoscaler or `kubectl scale` decides
-  port: 8080             # port of the container and of the Service
+  port: 8080             # port of the container and of the Service; its name is "app"
   expose: ClusterIP      # ClusterIP, NodePort or LoadBalancer; absent: no Service
   env:
   - name: GREETING

@@ -36,6 +36,8 @@ func TestReadReturnsApplicationsOrExplainsTheError(t *testing.T) {
 		"Argo CD's Application":           {file: "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n", err: `there is no Application of application.mycompany.io/v1alpha1 in it, only: Application "web" of argoproj.io/v1alpha1`},
 		"a misspelt field":                {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": unknown field "spec.replica"; did you mean replicas?`},
 		"a nested unknown field":          {file: head + "metadata: {name: web}\nspec: {image: x, env: [{nam: A}]}\n", err: `unknown field "spec.env[0].nam"`},
+		"a pod's security field":          {file: head + "metadata: {name: web}\nspec: {image: x, securityContext: {fsGroup: 1}}\n", err: "write spec.podSecurityContext.fsGroup instead"},
+		"a container's security field":    {file: head + "metadata: {name: web}\nspec: {image: x, podSecurityContext: {privileged: true}}\n", err: "write spec.securityContext.privileged instead"},
 		"a field of a newer release":      {file: head + "metadata: {name: web}\nspec: {image: x, somethingNew: 1}\n", err: `unknown field "spec.somethingNew"; if the operator supports this field, update the plugin`},
 		"a quantity with a huge exponent": {file: head + "metadata: {name: web}\nspec: {image: x, resources: {limits: {cpu: '1e-999999999'}}}\n", err: "spec.resources.limits"},
 		"a port out of range":             {file: head + "metadata: {name: web}\nspec: {image: x, port: 99999}\n", err: "spec.port in body should be less than or equal to 65535"},

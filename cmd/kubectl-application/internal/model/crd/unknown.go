@@ -20,6 +20,9 @@ func (s *Schema) unknownFields(paths []string) error {
 	return errors.New(strings.Join(lines, "\n"))
 }
 
+// otherSecurityContext pairs two fields that are easily confused, because a pod's own securityContext is spec.podSecurityContext.
+var otherSecurityContext = map[string]string{"securityContext": "podSecurityContext", "podSecurityContext": "securityContext"}
+
 // suggest returns the hint that ends the error for an unknown field: the path to write instead, a similar field name,
 // or advice to update the plugin.
 func (s *Schema) suggest(path string) string {
@@ -38,6 +41,11 @@ func (s *Schema) suggest(path string) string {
 	case len(names) == 2 && names[0] == "spec":
 		if advice := adviceForChildField(name, similar != ""); advice != "" {
 			return "; " + advice
+		}
+	case len(names) == 3 && names[0] == "spec" && otherSecurityContext[names[1]] != "":
+		other := otherSecurityContext[names[1]]
+		if _, exists := s.structural.Properties["spec"].Properties[other].Properties[name]; exists {
+			return "; write spec." + other + "." + name + " instead"
 		}
 	}
 	if similar != "" {
