@@ -152,7 +152,7 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 			write(ctx, second)
 			Eventually(ctx, service).Should(HaveField("Spec.Ports", ports))
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded,
-				Not(ContainSubstring("before the Deployment"))))
+				Not(ContainSubstring("is not updated until the Deployment is"))))
 		},
 		Entry("the Service's target port is yielded as well",
 			"{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: Yield}", portOfOthers,
