@@ -12,6 +12,9 @@ generated='apis applyconfigs cmd deploy'
 mkdir -p "$copy/test"
 cp -Rp Makefile go.mod go.sum controllers $generated "$copy"
 cp -Rp test/tools "$copy/test"
+# The chart's generator reads the values of a recorded release.
+mkdir -p "$copy/test/suites/upgrade"
+cp -Rp test/suites/upgrade/testdata "$copy/test/suites/upgrade"
 
 echo "generate: in a copy of the working tree"
 "${MAKE:-make}" -s -C "$copy" generate TOOLS="$PWD/bin/tools"
