@@ -21,7 +21,9 @@ var _ = Describe("The operator applies all edits after an outage", func() {
 			rule := proxy.Add(match, fault)
 			applyAll(ctx, names, newImage)
 			Eventually(func() []string { return unaffected(names, rule) }).Should(BeEmpty())
-			Consistently(func() bool { return rule.Hits() <= len(names)*maxAttempts(begun) }).WithTimeout(holdPeriod).Should(BeTrue(), "the number of retries must be bounded")
+			Consistently(func(g Gomega) {
+				g.Expect(requestsByResource(rule)).To(HaveEach(BeNumerically("<=", len(names)*maxAttempts(begun))))
+			}).WithTimeout(holdPeriod).Should(Succeed(), "the number of retries must be bounded")
 
 			By("ending the fault")
 			proxy.Clear()
@@ -54,4 +56,14 @@ func unaffected(names []string, rule *faultproxy.Rule) (rest []string) {
 		}
 	}
 	return rest
+}
+
+// requestsByResource counts the requests that a rule has matched. The children and the status have separate back-offs, and
+// maxAttempts is the limit for one of them.
+func requestsByResource(rule *faultproxy.Rule) map[string]int {
+	counts := map[string]int{}
+	for _, request := range rule.Requests() {
+		counts[request.Resource]++
+	}
+	return counts
 }
