@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
@@ -28,7 +28,7 @@ type options struct {
 	input      manifest.Input
 	manager    string
 	serverSide bool
-	request    forecast.Request
+	request    toolapply.Request
 }
 
 // NewCommand returns "kubectl application conflicts".

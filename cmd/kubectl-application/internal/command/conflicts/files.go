@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
@@ -58,8 +58,8 @@ func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifes
 			prediction.Add(o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), f)
 			continue
 		}
-		object, reason := objects[n], forecast.Failed
-		if skip, isSkipped := errors.AsType[*forecast.SkipError](result.Err); isSkipped {
+		object, reason := objects[n], toolapply.Failed
+		if skip, isSkipped := errors.AsType[*toolapply.SkipError](result.Err); isSkipped {
 			reason = skip.Reason
 		} else {
 			failed = errors.Join(failed, fmt.Errorf("%s: %s: %w", object.Origin, object, result.Err))

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/diffview"
 )
@@ -107,7 +107,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		if !s.App.DeletionTimestamp.IsZero() {
 			continue
 		}
-		outcomes, failure := prediction.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
+		outcomes, failure := operatorapply.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
 		if err := cmp.Or(view.Print(ctx, s, outcomes), failure); err != nil {
 			return err
 		}
@@ -118,12 +118,12 @@ func (o *options) run(ctx context.Context, args []string) error {
 				fmt.Fprintf(o.factory.ErrOut, "Warning: %v\n", err)
 			}
 		}
-		effects, err := prediction.SideEffectsOf(outcomes, budgets[namespace])
+		effects, err := operatorapply.SideEffectsOf(outcomes, budgets[namespace])
 		if err != nil {
 			return err
 		}
 		view.WarnOfSideEffects(s.App, effects)
-		differs = differs || slices.ContainsFunc(outcomes, (*prediction.Outcome).Differs)
+		differs = differs || slices.ContainsFunc(outcomes, (*operatorapply.Outcome).Differs)
 	}
 	if differs {
 		return cli.Found()

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -133,7 +133,7 @@ type NextApply struct {
 
 // NextApply compares the transferred fields with the recipient's manifest.
 func (t *Transfer) NextApply(c *kube.Client, manifest *unstructured.Unstructured) (*NextApply, error) {
-	intent, err := intentOf(c, forecast.AsStored(manifest))
+	intent, err := intentOf(c, toolapply.AsStored(manifest))
 	if err != nil {
 		return nil, err
 	}
@@ -143,11 +143,11 @@ func (t *Transfer) NextApply(c *kube.Client, manifest *unstructured.Unstructured
 			desired, isSet := intent.Value(path)
 			live := ownership.ValueAt(t.Live.Object, path)
 			fields, isMap := desired.(map[string]any)
-			if !isSet || path[len(path)-1].FieldName == nil || forecast.IsBlank(desired) && forecast.IsBlank(live) ||
+			if !isSet || path[len(path)-1].FieldName == nil || toolapply.IsBlank(desired) && toolapply.IsBlank(live) ||
 				isMap && (len(fields) == 0 || !managedfields.Inside(intent.Fields(), path).Empty()) {
 				return false // the fields inside a list item or granular map are compared one by one
 			}
-			return forecast.IsBlank(desired) == toBlank && !value.Equals(value.NewValueInterface(desired), value.NewValueInterface(live))
+			return toolapply.IsBlank(desired) == toBlank && !value.Equals(value.NewValueInterface(desired), value.NewValueInterface(live))
 		}
 	}
 	return &NextApply{
@@ -158,7 +158,7 @@ func (t *Transfer) NextApply(c *kube.Client, manifest *unstructured.Unstructured
 }
 
 // IsHandover reports whether the recipient is the placeholder manager, which never applies.
-func (t *Transfer) IsHandover() bool { return t.To.Name == forecast.Handover }
+func (t *Transfer) IsHandover() bool { return t.To.Name == toolapply.Handover }
 
 func (t *Transfer) paths(selected func(fieldpath.Path) bool) (fields []string) {
 	t.fields.Leaves().Iterate(func(path fieldpath.Path) {

@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -46,8 +46,8 @@ type Conflict struct {
 	Leftover   bool   `json:"leftover,omitempty"`
 	Estimate   bool   `json:"estimate,omitempty"`
 	// Effect is the outcome of a manifest's apply for the field. SameValue is set if only the spelling of the values differs.
-	Effect    forecast.Effect `json:"effect,omitempty"`
-	SameValue bool            `json:"sameValue,omitempty"`
+	Effect    toolapply.Effect `json:"effect,omitempty"`
+	SameValue bool             `json:"sameValue,omitempty"`
 	// Resolutions are the ways to end the conflict. WithResolutions and Prediction.Add set them, but Of does not.
 	Resolutions []Resolution `json:"resolutions,omitempty"`
 

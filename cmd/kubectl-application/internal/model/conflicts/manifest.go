@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -36,10 +36,10 @@ type NotCompared struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	// Namespace is the namespace in the manifest, if it has one.
-	Namespace string              `json:"namespace,omitempty"`
-	Name      string              `json:"name"`
-	Reason    forecast.SkipReason `json:"reason"`
-	Message   string              `json:"message"`
+	Namespace string               `json:"namespace,omitempty"`
+	Name      string               `json:"name"`
+	Reason    toolapply.SkipReason `json:"reason"`
+	Message   string               `json:"message"`
 }
 
 // Estimate is a reason why the real outcome may differ, with the number of objects that it concerns.
@@ -58,7 +58,7 @@ func (p *Prediction) Problems() (all []Conflict) {
 
 // Add adds the forecast of one object. The reference names the object in commands. The values of a Secret are always
 // hidden.
-func (p *Prediction) Add(target shell.Target, reference string, f *forecast.Forecast) {
+func (p *Prediction) Add(target shell.Target, reference string, f *toolapply.Forecast) {
 	for _, reason := range f.Estimates {
 		n := slices.IndexFunc(p.Estimates, func(e Estimate) bool { return e.Reason == reason })
 		if n < 0 {
@@ -73,7 +73,7 @@ func (p *Prediction) Add(target shell.Target, reference string, f *forecast.Fore
 		finding := &f.Findings[i]
 		conflict, options := ofFinding(f, finding), a.optionsFor(finding)
 		conflict.Resolutions = a.resolutions(options, finding.Path)
-		if finding.Effect == forecast.NotInManifest {
+		if finding.Effect == toolapply.NotInManifest {
 			conflict.Live, conflict.Redacted = nil, false
 			object.Notes, notes = append(object.Notes, conflict), append(notes, advised{finding, options})
 		} else {
@@ -84,12 +84,12 @@ func (p *Prediction) Add(target shell.Target, reference string, f *forecast.Fore
 	p.Objects = append(p.Objects, object)
 }
 
-func ofFinding(f *forecast.Forecast, finding *forecast.Finding) Conflict {
+func ofFinding(f *toolapply.Forecast, finding *toolapply.Finding) Conflict {
 	conflict := Conflict{
 		Namespace: f.Live.GetNamespace(), APIVersion: f.Live.GetAPIVersion(), Kind: f.Live.GetKind(), Name: f.Live.GetName(),
 		Field: finding.Path.String(), Path: finding.Path, Excludes: finding.Excludes.String(), against: finding.Excludes,
 		Desired: finding.Desired, Live: finding.Live, Owners: []Owner{},
-		Effect: finding.Effect, Leftover: finding.Effect == forecast.Stays, SameValue: finding.SameValue, Estimate: len(f.Estimates) > 0,
+		Effect: finding.Effect, Leftover: finding.Effect == toolapply.Stays, SameValue: finding.SameValue, Estimate: len(f.Estimates) > 0,
 	}
 	for _, entry := range finding.Owners {
 		owner := ownership.NewConflict(finding.Path, entry)
@@ -104,18 +104,18 @@ func ofFinding(f *forecast.Forecast, finding *forecast.Finding) Conflict {
 	return conflict
 }
 
-func summarize(f *forecast.Forecast, problems []Conflict) (summary []string) {
-	byEffect := map[forecast.Effect][]Conflict{}
+func summarize(f *toolapply.Forecast, problems []Conflict) (summary []string) {
+	byEffect := map[toolapply.Effect][]Conflict{}
 	for i := range problems {
 		byEffect[problems[i].Effect] = append(byEffect[problems[i].Effect], problems[i])
 	}
 	say := func(format string, args ...any) {
 		summary = append(summary, problems[0].Reference()+": "+fmt.Sprintf(format, args...))
 	}
-	if n := len(byEffect[forecast.Fails]); n > 0 {
+	if n := len(byEffect[toolapply.Fails]); n > 0 {
 		say("the apply would fail with %s", words.Count(n, "conflict"))
 	}
-	if n := len(byEffect[forecast.Overwritten]); n > 0 {
+	if n := len(byEffect[toolapply.Overwritten]); n > 0 {
 		cause := ""
 		switch {
 		case f.Method.ClientSide:
@@ -125,10 +125,10 @@ func summarize(f *forecast.Forecast, problems []Conflict) (summary []string) {
 		}
 		say("the apply would overwrite %s of other managers%s", words.Count(n, "field"), cause)
 	}
-	if n := len(byEffect[forecast.Stays]); n > 0 {
+	if n := len(byEffect[toolapply.Stays]); n > 0 {
 		say("%s removed from the manifest would stay in the object", words.Count(n, "field"))
 	}
-	if reset := byEffect[forecast.ReplicasReset]; len(reset) > 0 {
+	if reset := byEffect[toolapply.ReplicasReset]; len(reset) > 0 {
 		say("the apply would reset the replica count from %s to %s, because the manifest does not set it",
 			words.Value(reset[0].Live, ""), words.Value(reset[0].Desired, "its default"))
 	}

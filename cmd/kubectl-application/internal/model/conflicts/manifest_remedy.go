@@ -10,7 +10,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -42,30 +42,30 @@ type option struct {
 }
 
 type advised struct {
-	finding *forecast.Finding
+	finding *toolapply.Finding
 	options []option
 }
 
 // adviser chooses the resolutions for the findings of one object.
 type adviser struct {
-	*forecast.Forecast
+	*toolapply.Forecast
 	target    shell.Target
 	reference string
 }
 
 // optionsFor returns the ways to resolve a finding, the safest first.
-func (a adviser) optionsFor(f *forecast.Finding) []option {
+func (a adviser) optionsFor(f *toolapply.Finding) []option {
 	var options []option
 	switch {
-	case f.Effect == forecast.NotInManifest:
+	case f.Effect == toolapply.NotInManifest:
 		return a.forNote(f)
-	case f.Effect == forecast.ReplicasReset:
+	case f.Effect == toolapply.ReplicasReset:
 		return a.forReset(f)
-	case f.Effect == forecast.Stays:
+	case f.Effect == toolapply.Stays:
 		return a.forLeftover(f)
 	case f.InManifest:
 		options = a.forDifferentValue(f)
-	case f.Effect == forecast.Fails:
+	case f.Effect == toolapply.Fails:
 		options = a.forExclusion(f)
 	default:
 		options = a.forDeletion(f)
@@ -76,10 +76,10 @@ func (a adviser) optionsFor(f *forecast.Finding) []option {
 	return options
 }
 
-func (a adviser) forDifferentValue(f *forecast.Finding) []option {
+func (a adviser) forDifferentValue(f *toolapply.Finding) []option {
 	setLive := keepLive(SetLiveValue, "To keep the live value, put it into the manifest")
 	take := a.take(f, "Transfer the field to %q, whose next apply then overwrites the live value")
-	isBlank := forecast.IsBlank(f.Desired) && !forecast.IsBlank(f.Live)
+	isBlank := toolapply.IsBlank(f.Desired) && !toolapply.IsBlank(f.Live)
 	switch {
 	case f.SameValue && f.Live == nil:
 		return []option{a.leave(f, "Only the spelling differs, because the API server does not store an empty value: remove the field from the manifest")}
@@ -112,7 +112,7 @@ func (a adviser) forDifferentValue(f *forecast.Finding) []option {
 }
 
 // forExclusion resolves a field of another manager that is invalid together with the manifest.
-func (a adviser) forExclusion(f *forecast.Finding) []option {
+func (a adviser) forExclusion(f *toolapply.Finding) []option {
 	remove := a.needsServerSide(a.take(f, "The field cannot coexist with the manifest's: transfer it to %q, whose next apply then deletes it"))
 	adapt := keepLive("", "Change the manifest so that it is valid together with the field of "+ownersOf(f))
 	if f.Excludes != nil {
@@ -125,7 +125,7 @@ func (a adviser) forExclusion(f *forecast.Finding) []option {
 }
 
 // forDeletion resolves a value of another manager that the apply deletes, or resets to its default.
-func (a adviser) forDeletion(f *forecast.Finding) []option {
+func (a adviser) forDeletion(f *toolapply.Finding) []option {
 	options := []option{keepLive(SetLiveValue, "Put the live value into the manifest, or the apply deletes it")}
 	if f.NeedsOwner {
 		options = append(options, a.handOver(f, keepLive("", fmt.Sprintf("Keep the value outside the manifest, under a manager that %s does not absorb", a.Method.Name))))
@@ -133,7 +133,7 @@ func (a adviser) forDeletion(f *forecast.Finding) []option {
 	return append(options, a.take(f, "Accept the loss: transfer the field to %q, whose next apply then deletes it"))
 }
 
-func (a adviser) forLeftover(f *forecast.Finding) []option {
+func (a adviser) forLeftover(f *toolapply.Finding) []option {
 	remove := a.take(f, "Transfer the field to %q, whose next apply then deletes it")
 	if len(f.Owners) == 0 {
 		remove.Description, remove.deletesKeys = "Delete the key, because an apply never deletes one that has left stringData", true
@@ -141,7 +141,7 @@ func (a adviser) forLeftover(f *forecast.Finding) []option {
 	return []option{remove, keepLive("", "If the field is still needed, apply the manifest as it is: the apply succeeds, and the field stays")}
 }
 
-func (a adviser) forReset(f *forecast.Finding) []option {
+func (a adviser) forReset(f *toolapply.Finding) []option {
 	keep := keepLive("", "The count has another owner, which keeps it under Server-Side Apply")
 	if f.NeedsOwner && len(f.Owners) > 0 {
 		keep = a.handOver(f, keepLive("", "Keep the count: before the apply, hand it over to a placeholder manager, from which an autoscaler can take it"))
@@ -154,8 +154,8 @@ func (a adviser) forReset(f *forecast.Finding) []option {
 
 // forNote offers a command only for fields that people have added. The fields of controllers, the data of Secrets and
 // the replica count are rarely obsolete, and costly to lose.
-func (a adviser) forNote(f *forecast.Finding) []option {
-	isReplicas := f.Path.Equals(forecast.ReplicasPath)
+func (a adviser) forNote(f *toolapply.Finding) []option {
+	isReplicas := f.Path.Equals(toolapply.ReplicasPath)
 	stays := keepLive("", "Owned by "+ownersOf(f)+" and not in the manifest, so the apply leaves it alone")
 	if a.Method.ClientSide && a.Method.UsesHelm() {
 		loss := "deletes it"
@@ -179,12 +179,12 @@ func keepLive(edit ManifestEdit, description string) option {
 }
 
 // take returns the option that gives a field to the tool. The format has one verb, for the tool's manager.
-func (a adviser) take(f *forecast.Finding, format string) option {
+func (a adviser) take(f *toolapply.Finding, format string) option {
 	return option{Resolution: Resolution{Outcome: UseDesired, Description: fmt.Sprintf(format, a.Method.Manager)}, from: namesOf(f), to: a.Method.Manager}
 }
 
 // leave returns the option that removes a field from the manifest and keeps its live value.
-func (a adviser) leave(f *forecast.Finding, description string) option {
+func (a adviser) leave(f *toolapply.Finding, description string) option {
 	o := keepLive(RemoveField, description)
 	if !slices.ContainsFunc(f.Owners, func(e managedfields.Entry) bool { return !a.Method.Absorbs(e) }) {
 		o.Description += fmt.Sprintf(". %s would then delete it, so also move it to a manager that %[1]s does not absorb", a.Method.Name)
@@ -193,8 +193,8 @@ func (a adviser) leave(f *forecast.Finding, description string) option {
 	return a.needsServerSide(o)
 }
 
-func (a adviser) handOver(f *forecast.Finding, o option) option {
-	o.from, o.to = namesOf(f), forecast.Handover
+func (a adviser) handOver(f *toolapply.Finding, o option) option {
+	o.from, o.to = namesOf(f), toolapply.Handover
 	return o
 }
 
@@ -267,21 +267,21 @@ func (a adviser) combine(fields []advised) (all []Advice) {
 
 // keepsWriting reports whether a manager may be a controller that writes a field again.
 func keepsWriting(m managedfields.Manager) bool {
-	return record.MayKeepWriting(m) && m.Name != forecast.Handover && !strings.HasPrefix(m.Name, "kubectl")
+	return record.MayKeepWriting(m) && m.Name != toolapply.Handover && !strings.HasPrefix(m.Name, "kubectl")
 }
 
-func anyOwner(f *forecast.Finding, is func(managedfields.Manager) bool) bool {
+func anyOwner(f *toolapply.Finding, is func(managedfields.Manager) bool) bool {
 	return slices.ContainsFunc(f.Owners, func(e managedfields.Entry) bool { return is(e.Manager) })
 }
 
-func namesOf(f *forecast.Finding) (names []string) {
+func namesOf(f *toolapply.Finding) (names []string) {
 	for _, owner := range f.Owners {
 		names = append(names, owner.Name)
 	}
 	return slices.Compact(names)
 }
 
-func ownersOf(f *forecast.Finding) string {
+func ownersOf(f *toolapply.Finding) string {
 	var c Conflict
 	for _, owner := range f.Owners {
 		c.Owners = append(c.Owners, Owner{Manager: owner.Name, Operation: owner.Operation, Subresource: owner.Subresource})

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -30,7 +30,7 @@ func (p *Plan) refuse(child *children.Child) {
 }
 
 // describe adds the effect of a child's adoption to the details.
-func (p *Plan) describe(outcome *prediction.Outcome) error {
+func (p *Plan) describe(outcome *operatorapply.Outcome) error {
 	name := outcome.Child.Reference()
 	switch {
 	case outcome.Before == nil:
@@ -46,7 +46,7 @@ func (p *Plan) describe(outcome *prediction.Outcome) error {
 		p.detail(fmt.Sprintf("%s: %s has another value, and is owned by %s.", name, field.Field, words.Owners(field)))
 	}
 	switch {
-	case outcome.Effect == prediction.LeftAlone:
+	case outcome.Effect == operatorapply.LeftAlone:
 		p.Changes = true
 		p.detail("Conflicts would block the adoption of " + name + ".")
 		return nil
@@ -68,7 +68,7 @@ func (p *Plan) describe(outcome *prediction.Outcome) error {
 }
 
 // describeChange adds the diff of a child's spec to the details.
-func (p *Plan) describeChange(outcome *prediction.Outcome) error {
+func (p *Plan) describeChange(outcome *operatorapply.Outcome) error {
 	before, errBefore := encode.YAML(map[string]any{"spec": outcome.Before.Object["spec"]})
 	after, errAfter := encode.YAML(map[string]any{"spec": outcome.After.Object["spec"]})
 	if err := errors.Join(errBefore, errAfter); err != nil {

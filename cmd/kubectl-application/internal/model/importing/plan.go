@@ -22,7 +22,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -232,7 +232,7 @@ func (p *Plan) preview(ctx context.Context, application *unstructured.Unstructur
 		return err
 	}
 	var live *unstructured.Unstructured
-	outcome, err := prediction.Child(ctx, p.Client, func() (*children.Child, error) {
+	outcome, err := operatorapply.Child(ctx, p.Client, func() (*children.Child, error) {
 		var err error
 		if live, err = appobject.Read(ctx, p.Client, application, object); err != nil && !apierrors.IsNotFound(err) {
 			return nil, err

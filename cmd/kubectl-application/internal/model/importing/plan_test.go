@@ -19,14 +19,14 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
 // adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.
-func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *prediction.Outcome {
+func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *operatorapply.Outcome {
 	t.Helper()
 	deployment := &unstructured.Unstructured{}
 	if err := yaml.NewYAMLToJSONDecoder(strings.NewReader(text)).Decode(deployment); err != nil {
@@ -51,7 +51,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *predi
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcome := &prediction.Outcome{Child: child, Effect: prediction.Changed, Before: before}
+	outcome := &operatorapply.Outcome{Child: child, Effect: operatorapply.Changed, Before: before}
 	if err := server.ForceApply(v1alpha1.FieldManager, string(encoded(t, child))); err != nil {
 		t.Fatal(err)
 	}
@@ -103,7 +103,7 @@ func encoded(t *testing.T, child *children.Child) []byte {
 	return content
 }
 
-func described(t *testing.T, outcome *prediction.Outcome) (string, *Plan) {
+func described(t *testing.T, outcome *operatorapply.Outcome) (string, *Plan) {
 	t.Helper()
 	p := &Plan{}
 	if err := p.describe(outcome); err != nil {

@@ -8,14 +8,14 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-var effectLabels = map[forecast.Effect]string{
-	forecast.Fails: "apply fails", forecast.Overwritten: "overwritten", forecast.Stays: "stays", forecast.ReplicasReset: "count is reset",
+var effectLabels = map[toolapply.Effect]string{
+	toolapply.Fails: "apply fails", toolapply.Overwritten: "overwritten", toolapply.Stays: "stays", toolapply.ReplicasReset: "count is reset",
 }
 
 // PrintPrediction prints the predicted outcome of applying manifests.
@@ -107,9 +107,9 @@ func writeAdvice(b *strings.Builder, titles []string, all []conflicts.Advice) {
 // PrintCoverage says which manifests were not compared, and why the result is an estimate. It ends with the verdict if
 // there is neither a problem nor an error. Namespace is the one of the manifests that name none.
 func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace string) {
-	reasons := map[forecast.SkipReason]int{}
+	reasons := map[toolapply.SkipReason]int{}
 	for _, skipped := range prediction.NotCompared {
-		if reasons[skipped.Reason]++; skipped.Reason != forecast.Failed {
+		if reasons[skipped.Reason]++; skipped.Reason != toolapply.Failed {
 			fmt.Fprintln(out, printable.Text(fmt.Sprintf("Not compared: %s %q: %s", skipped.Kind, skipped.Name, skipped.Message)))
 		}
 	}
@@ -124,10 +124,10 @@ func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace st
 		verdict += ", according to this estimate"
 	}
 	switch {
-	case reasons[forecast.Failed] > 0 || len(prediction.Problems()) > 0:
+	case reasons[toolapply.Failed] > 0 || len(prediction.Problems()) > 0:
 	case compared > 0:
 		fmt.Fprintln(out, verdict+".")
-	case reasons[forecast.NotFound] > 0 && reasons[forecast.Ignored] == 0:
+	case reasons[toolapply.NotFound] > 0 && reasons[toolapply.Ignored] == 0:
 		fmt.Fprintf(out, "Warning: nothing was compared, because none of the objects exists. Those without a namespace were looked up in %q: "+
 			"set --namespace unless this is a first installation.\n", namespace)
 	default:

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -51,9 +51,9 @@ func hostile(t *testing.T, text string) *report {
 	}
 	after := before.DeepCopy()
 	after.SetAnnotations(map[string]string{"note" + text: text})
-	return &report{Outcome: &prediction.Outcome{
-		Child: child, Effect: prediction.Changed, Reason: "it says " + text, Before: before, After: after, Conflicts: plan.Conflicts,
-		Released: []prediction.ReleasedField{{Field: "field" + text, Effect: "goes" + text}},
+	return &report{Outcome: &operatorapply.Outcome{
+		Child: child, Effect: operatorapply.Changed, Reason: "it says " + text, Before: before, After: after, Conflicts: plan.Conflicts,
+		Released: []operatorapply.ReleasedField{{Field: "field" + text, Effect: "goes" + text}},
 	}}
 }
 

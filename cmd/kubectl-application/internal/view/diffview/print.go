@@ -9,7 +9,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -42,10 +42,10 @@ func (p *Printer) Warn(subject *fileapply.Result) {
 }
 
 // Print prints comments and a diff for each child of an Application that differs.
-func (p *Printer) Print(ctx context.Context, subject *fileapply.Result, outcomes []*prediction.Outcome) error {
+func (p *Printer) Print(ctx context.Context, subject *fileapply.Result, outcomes []*operatorapply.Outcome) error {
 	d, heading := &differ{streams: p.Streams, external: p.External}, methodComment(subject)
 	for _, outcome := range outcomes {
-		if outcome.Effect == prediction.Unchanged && outcome.Reason != "" {
+		if outcome.Effect == operatorapply.Unchanged && outcome.Reason != "" {
 			fmt.Fprintln(p.Streams.ErrOut, printable.Text(fmt.Sprintf("%s %s: %s.", outcome.Child.Reference(), outcome.Effect, outcome.Reason)))
 		}
 		if !outcome.Differs() {

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -20,7 +20,7 @@ import (
 
 // report prints the outcome for one child.
 type report struct {
-	*prediction.Outcome
+	*operatorapply.Outcome
 
 	// fromFile is set if the Application comes from a file, and isNew if it does not exist in the cluster.
 	fromFile, isNew bool
@@ -58,7 +58,7 @@ func comment(b *strings.Builder, format string, args ...any) {
 
 // yieldNote returns the remark that a conflicting field is yielded, or "" if it is not.
 func (o *report) yieldNote() string {
-	if o.Effect != prediction.LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
+	if o.Effect != operatorapply.LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
 		return ", and is yielded under conflictPolicy Yield"
 	}
 	return ""
@@ -92,7 +92,7 @@ func (o *report) documents(hide bool) (before, after []byte, err error) {
 	if before, err = document(b); err != nil {
 		return nil, nil, err
 	}
-	if o.Effect == prediction.Created {
+	if o.Effect == operatorapply.Created {
 		a = o.withoutAllocations(a)
 	}
 	after, err = document(a)
@@ -103,7 +103,7 @@ func document(object *unstructured.Unstructured) ([]byte, error) {
 	if object == nil {
 		return nil, nil
 	}
-	encoded, err := encode.YAML(prediction.WithoutBookkeeping(object).Object)
+	encoded, err := encode.YAML(operatorapply.WithoutBookkeeping(object).Object)
 	if err != nil {
 		return nil, fmt.Errorf("encoding %s %s: %w", object.GetKind(), object.GetName(), err)
 	}

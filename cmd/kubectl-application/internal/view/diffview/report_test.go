@@ -22,7 +22,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/fixture"
@@ -40,18 +40,18 @@ func TestDiffsMatchGoldenFiles(t *testing.T) {
 		object        appobject.ID
 		before, after string
 		others        string
-		effect        prediction.Effect
+		effect        operatorapply.Effect
 		reason        string
 		isNew         bool
 	}{
-		"changed":  {before: oldSpec, after: newSpec, effect: prediction.Changed},
-		"created":  {after: oldSpec, effect: prediction.Created},
-		"new":      {after: oldSpec, effect: prediction.Created, isNew: true},
-		"deleted":  {before: oldSpec, after: newSpec, effect: prediction.Deleted},
-		"aborting": {before: oldSpec, after: newSpec, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: prediction.LeftAlone, reason: "updates are blocked by conflicts, under conflictPolicy Abort"},
-		"yielding": {before: oldSpec, after: strings.Replace(newSpec, "{", "{conflictPolicy: Yield, imagePullPolicy: Always, ", 1), others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: prediction.Changed},
-		"shared":   {before: oldSpec, after: newSpec, others: "{replicas: 3}", effect: prediction.Changed},
-		"service":  {object: appobject.Service, after: "{image: ours, port: 80, expose: NodePort}", effect: prediction.Created, isNew: true},
+		"changed":  {before: oldSpec, after: newSpec, effect: operatorapply.Changed},
+		"created":  {after: oldSpec, effect: operatorapply.Created},
+		"new":      {after: oldSpec, effect: operatorapply.Created, isNew: true},
+		"deleted":  {before: oldSpec, after: newSpec, effect: operatorapply.Deleted},
+		"aborting": {before: oldSpec, after: newSpec, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: operatorapply.LeftAlone, reason: "updates are blocked by conflicts, under conflictPolicy Abort"},
+		"yielding": {before: oldSpec, after: strings.Replace(newSpec, "{", "{conflictPolicy: Yield, imagePullPolicy: Always, ", 1), others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: operatorapply.Changed},
+		"shared":   {before: oldSpec, after: newSpec, others: "{replicas: 3}", effect: operatorapply.Changed},
+		"service":  {object: appobject.Service, after: "{image: ours, port: 80, expose: NodePort}", effect: operatorapply.Created, isNew: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tc.object == "" {
@@ -74,8 +74,8 @@ func TestDiffsMatchGoldenFiles(t *testing.T) {
 				t.Fatal(err)
 			}
 			outcome := &report{Outcome: predict(t, server, child), isNew: tc.isNew}
-			if tc.effect == prediction.Deleted {
-				outcome.Outcome = &prediction.Outcome{Child: child, Effect: tc.effect, Before: before}
+			if tc.effect == operatorapply.Deleted {
+				outcome.Outcome = &operatorapply.Outcome{Child: child, Effect: tc.effect, Before: before}
 			}
 			if outcome.Effect != tc.effect || outcome.Reason != tc.reason {
 				t.Fatalf("unexpected effect %q with reason %q", outcome.Effect, outcome.Reason)
@@ -106,7 +106,7 @@ func TestSecretsInAConflictingListAreRedacted(t *testing.T) {
 		t.Fatal(err)
 	}
 	list := fixture.Path(`.spec.template.spec.containers[name="app"].env`)
-	got := (&report{Outcome: &prediction.Outcome{Child: child}}).values(list, true)
+	got := (&report{Outcome: &operatorapply.Outcome{Child: child}}).values(list, true)
 	if !strings.Contains(got, "***") || strings.Contains(got, "-secret") {
 		t.Errorf("the list is not redacted:%s", got)
 	}
@@ -136,7 +136,7 @@ func TestExternalProgramGetsBothSidesAndMayExitWith1(t *testing.T) {
 
 // predict returns the outcome for a child, with the in-memory server handling the dry-run apply. The dry-run patch is a
 // no-op here, because a prediction of several steps sends an object that already has their result.
-func predict(t *testing.T, server *fieldserver.Server, child *children.Child) *prediction.Outcome {
+func predict(t *testing.T, server *fieldserver.Server, child *children.Child) *operatorapply.Outcome {
 	t.Helper()
 	c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 		Apply: func(_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
@@ -149,7 +149,7 @@ func predict(t *testing.T, server *fieldserver.Server, child *children.Child) *p
 			return nil
 		},
 	})}
-	outcome, err := prediction.Child(t.Context(), c, func() (*children.Child, error) { return child, nil })
+	outcome, err := operatorapply.Child(t.Context(), c, func() (*children.Child, error) { return child, nil })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,11 +7,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 )
 
 // WarnOfSideEffects prints a warning for each side effect of the changes to an Application's children.
-func (p *Printer) WarnOfSideEffects(app *v1alpha1.Application, effects prediction.SideEffects) {
+func (p *Printer) WarnOfSideEffects(app *v1alpha1.Application, effects operatorapply.SideEffects) {
 	var b strings.Builder
 	lead := fmt.Sprintf("Warning: Application %s in namespace %s:", app.Name, app.Namespace)
 	if effects.Overlap != nil {

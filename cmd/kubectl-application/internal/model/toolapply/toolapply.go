@@ -1,10 +1,10 @@
-// Package forecast predicts the outcome of a deployment tool's next apply, for objects of any kind. It changes nothing.
+// Package toolapply predicts the outcome of a deployment tool's next apply, for objects of any kind. It changes nothing.
 //
 // For each object, it computes the object after the apply, and compares that with the live object and its owners. A dry
 // run of the apply gives the result where it can. The plugin never forces, and a dry run cannot migrate managedFields,
 // so in the other cases the merge is computed locally, and the API server defaults and validates it in a dry run of a
 // plain patch.
-package forecast
+package toolapply
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package prediction
+package operatorapply
 
 import (
 	"slices"
