@@ -36,7 +36,7 @@ linters:
     - unused # dead code
 
     # Rules of this project
-    - depguard # keeps pure packages pure and outdated packages out
+    - depguard # keeps pure packages pure, ssa generic, the plugin in layers and outdated packages out
     - forbidigo # never force, never sleep, write by Apply and Delete only
     - gomoddirectives # no replace or exclude in a published go.mod
     - importas # one alias for each Kubernetes package
@@ -101,105 +101,50 @@ linters:
               desc: the API needs k8s.io/api and k8s.io/apimachinery only
             - pkg: sigs.k8s.io/controller-runtime
               desc: the API needs k8s.io/api and k8s.io/apimachinery only
-        # Each layer-… rule lists the packages of this project that one layer may import. Any other import, of a higher layer
-        # or of a sibling, is rejected. See controllers/README.md.
+            - pkg: mycompany.io/application-operator
+              desc: the API must not import the packages that are built on it
+        # Planning and the status are functions of their arguments, so the operator, the webhook and the plugin can share them.
+        # A package in applyconfigs is pure unless it is excluded here.
         pure:
           list-mode: lax
-          files: ["**/applyconfigs/*/*.go", "**/applyconfigs/internal/planner/**", "**/applyconfigs/internal/takeover/**",
-            "**/controllers/internal/outcome/**", "**/controllers/internal/status/**",
+          files: ["**/applyconfigs/**", "**/controllers/internal/outcome/**", "**/controllers/internal/status/**",
             "!**/applyconfigs/application/**", "!**/applyconfigs/ssa/**", "!$test"]
           allow:
             - k8s.io/client-go/applyconfigurations
             - k8s.io/client-go/util/csaupgrade
+            - mycompany.io/application-operator/controllers/internal/outcome
+            - mycompany.io/application-operator/controllers/internal/pace
           deny:
             - pkg: k8s.io/client-go
               desc: this package is pure; only apply configurations are needed
+            - pkg: mycompany.io/application-operator/apis/client
+              desc: this package is pure
+            - pkg: mycompany.io/application-operator/applyconfigs/ssa
+              desc: this package is pure, and ssa has a client
+            - pkg: mycompany.io/application-operator/controllers
+              desc: this package is pure, and the controllers have clients
             - pkg: net/http/
               desc: this package is pure
             - pkg: os$
               desc: this package is pure
             - pkg: sigs.k8s.io/controller-runtime
               desc: this package is pure
-        layer-apis:
+        # Package ssa serves any operator, so neither it nor the packages that it imports know Applications.
+        generic:
           list-mode: lax
-          files: ["**/apis/application/**", "!$test"]
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: the API must not import the packages that are built on it
-        layer-printable:
-          list-mode: lax
-          files: ["**/applyconfigs/printable/**", "**/applyconfigs/wire/**", "!$test"]
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-managedfields:
-          list-mode: lax
-          files: ["**/applyconfigs/managedfields/**", "**/applyconfigs/schemas/**", "!$test"]
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-ownership:
-          list-mode: lax
-          files: ["**/applyconfigs/ownership/**", "!$test"]
+          files: ["**/applyconfigs/ssa/**", "**/applyconfigs/internal/**", "**/applyconfigs/managedfields/**",
+            "**/applyconfigs/ownership/**", "**/applyconfigs/printable/**", "**/applyconfigs/wire/**",
+            "!**/applyconfigs/ssa/example/**", "!$test"]
           allow:
-            - mycompany.io/application-operator/applyconfigs/managedfields
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-partial:
-          list-mode: lax
-          files: ["**/applyconfigs/partial/**", "!$test"]
-          allow:
+            - mycompany.io/application-operator/applyconfigs/internal
             - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/printable
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-record:
-          list-mode: lax
-          files: ["**/applyconfigs/record/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/internal/takeover
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-planner:
-          list-mode: lax
-          files: ["**/applyconfigs/internal/planner/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: the planner is generic and must not depend on Applications
-        layer-takeover:
-          list-mode: lax
-          files: ["**/applyconfigs/internal/takeover/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/internal/planner
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: takeover is generic and must not depend on Applications
-        layer-ssa:
-          list-mode: lax
-          files: ["**/applyconfigs/ssa/**", "!**/applyconfigs/ssa/example/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/internal/takeover
-            - mycompany.io/application-operator/applyconfigs/printable
-            - mycompany.io/application-operator/applyconfigs/internal/planner
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/wire
           deny:
             - pkg: mycompany.io/application-operator
-              desc: ssa is generic and must not depend on Applications
-        layer-example:
+              desc: ssa and the packages that it imports are generic, and must not depend on Applications
+        example:
           list-mode: lax
           files: ["**/applyconfigs/ssa/example/**"]
           allow:
@@ -207,245 +152,7 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: the example shows that another operator needs only package ssa
-        layer-reach:
-          list-mode: lax
-          files: ["**/applyconfigs/reach/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/plan
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-together:
-          list-mode: lax
-          files: ["**/applyconfigs/together/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/adoption
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/reach
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-desired:
-          list-mode: lax
-          files: ["**/applyconfigs/desired/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/application
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/partial
-            - mycompany.io/application-operator/applyconfigs/printable
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/internal/planner
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-plan:
-          list-mode: lax
-          files: ["**/applyconfigs/plan/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/internal/planner
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-transition:
-          list-mode: lax
-          files: ["**/applyconfigs/transition/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/plan
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: this package only forwards to plan
-        layer-podhealth:
-          list-mode: lax
-          files: ["**/applyconfigs/podhealth/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/printable
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-adoption:
-          list-mode: lax
-          files: ["**/applyconfigs/adoption/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/internal/takeover
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-pace:
-          list-mode: lax
-          files: ["**/controllers/internal/pace/**", "!$test"]
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-pods:
-          list-mode: lax
-          files: ["**/controllers/internal/pods/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/controllers/internal/oversized
-            - mycompany.io/application-operator/applyconfigs/podhealth
-            - mycompany.io/application-operator/controllers/internal/outcome
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-outcome:
-          list-mode: lax
-          files: ["**/controllers/internal/outcome/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/partial
-            - mycompany.io/application-operator/applyconfigs/printable
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/pace
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-metrics:
-          list-mode: lax
-          files: ["**/controllers/internal/metrics/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/outcome
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-oversized:
-          list-mode: lax
-          files: ["**/controllers/internal/oversized/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/apis
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-status:
-          list-mode: lax
-          files: ["**/controllers/internal/status/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/plan
-            - mycompany.io/application-operator/applyconfigs/adoption
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/printable
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/reach
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/outcome
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-report:
-          list-mode: lax
-          files: ["**/controllers/internal/report/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/printable
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/ssa
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/metrics
-            - mycompany.io/application-operator/controllers/internal/outcome
-            - mycompany.io/application-operator/controllers/internal/pace
-            - mycompany.io/application-operator/controllers/internal/status
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-child:
-          list-mode: lax
-          files: ["**/controllers/internal/child/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/controllers/internal/oversized
-            - mycompany.io/application-operator/applyconfigs/adoption
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/reach
-            - mycompany.io/application-operator/applyconfigs/ssa
-            - mycompany.io/application-operator/applyconfigs/together
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/metrics
-            - mycompany.io/application-operator/controllers/internal/outcome
-            - mycompany.io/application-operator/controllers/internal/pace
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-application:
-          list-mode: lax
-          files: ["**/controllers/application/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/controllers/internal/oversized
-            - mycompany.io/application-operator/applyconfigs/application
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/ssa
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/child
-            - mycompany.io/application-operator/controllers/internal/metrics
-            - mycompany.io/application-operator/controllers/internal/outcome
-            - mycompany.io/application-operator/controllers/internal/pace
-            - mycompany.io/application-operator/controllers/internal/pods
-            - mycompany.io/application-operator/controllers/internal/report
-            - mycompany.io/application-operator/controllers/internal/status
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-webhook:
-          list-mode: lax
-          files: ["**/controllers/webhook/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/controllers/internal/oversized
-            - mycompany.io/application-operator/applyconfigs/adoption
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/plan
-            - mycompany.io/application-operator/applyconfigs/schemas
-            - mycompany.io/application-operator/applyconfigs/reach
-            - mycompany.io/application-operator/applyconfigs/together
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/controllers/internal/outcome
-            - mycompany.io/application-operator/controllers/internal/status
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-operator:
-          list-mode: lax
-          files: ["**/cmd/application-operator/**", "!$test"]
-          allow:
-            - mycompany.io/application-operator/applyconfigs/managedfields
-            - mycompany.io/application-operator/applyconfigs/ownership
-            - mycompany.io/application-operator/applyconfigs/printable
-            - mycompany.io/application-operator/apis
-            - mycompany.io/application-operator/cmd/internal
-            - mycompany.io/application-operator/controllers$
-          deny:
-            - pkg: mycompany.io/application-operator
-              desc: imports a higher layer
-        layer-plugin:
+        plugin:
           list-mode: lax
           files: ["**/cmd/kubectl-application/**", "!$test", "!**/cmd/kubectl-application/internal/**/*test/*.go"]
           allow:

@@ -1,5 +1,5 @@
 package ownership
 
 import (
-	_ "mycompany.io/application-operator/applyconfigs/desired" // want "imports a higher layer"
+	_ "mycompany.io/application-operator/applyconfigs/desired" // want "generic"
 )

@@ -1,5 +1,0 @@
-package pace
-
-import (
-	_ "mycompany.io/application-operator/controllers/internal/outcome" // want "imports a higher layer"
-)
