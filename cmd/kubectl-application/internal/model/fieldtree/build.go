@@ -13,23 +13,18 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // untracked lists the fields that the API server never records in managedFields.
-var untracked = fieldpath.NewSet(
-	fieldpath.MakePathOrDie("apiVersion"),
-	fieldpath.MakePathOrDie("kind"),
-	fieldpath.MakePathOrDie("metadata", "clusterName"),
-	fieldpath.MakePathOrDie("metadata", "creationTimestamp"),
-	fieldpath.MakePathOrDie("metadata", "deletionGracePeriodSeconds"),
-	fieldpath.MakePathOrDie("metadata", "deletionTimestamp"),
-	fieldpath.MakePathOrDie("metadata", "generation"),
-	fieldpath.MakePathOrDie("metadata", "name"),
-	fieldpath.MakePathOrDie("metadata", "namespace"),
-	fieldpath.MakePathOrDie("metadata", "resourceVersion"),
-	fieldpath.MakePathOrDie("metadata", "selfLink"),
-	fieldpath.MakePathOrDie("metadata", "uid"),
-)
+var untracked = func() *fieldpath.Set {
+	fields := fieldpath.NewSet(fieldpath.MakePathOrDie("apiVersion"), fieldpath.MakePathOrDie("kind"))
+	identity, deletion := []string{"clusterName", "name", "namespace"}, []string{"deletionGracePeriodSeconds", "deletionTimestamp"}
+	for _, name := range slices.Concat(identity, deletion, kube.ServerMetadata) {
+		fields.Insert(fieldpath.MakePathOrDie("metadata", name))
+	}
+	return fields
+}()
 
 // Build returns the tree of an object's fields with their owners. Content is the object as decoded by encoding/json or
 // by Kubernetes' decoders. Its own managedFields are omitted from the tree, and the owners come from entries. Kind is

@@ -46,10 +46,7 @@ type Result struct {
 // Predict applies a manifest in a dry run, so that validation, the UID and the fields of other managers count. The
 // empty fields of the chosen method default to those of earlier applies. Origin names the file in errors.
 func Predict(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured, origin string, chosen Method) (*Result, error) {
-	config := manifest.DeepCopy()
-	for _, field := range []string{"managedFields", "resourceVersion", "uid", "creationTimestamp", "generation"} {
-		unstructured.RemoveNestedField(config.Object, "metadata", field)
-	}
+	config := kube.WithoutServerMetadata(manifest)
 	stored, live, err := c.Application(ctx, config.GetName())
 	r := &Result{
 		Stored: stored, IsNew: apierrors.IsNotFound(err), IsChosen: chosen.Mode != "",

@@ -17,6 +17,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // applyClientSide returns the object after the patch that the tool computes from its previous manifest, the new one and
@@ -55,11 +56,8 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 		return AsStored(&unstructured.Unstructured{Object: lastApplied(p.Live)}).Object, nil
 	}
 	p.estimate("Helm upgrades this release client-side, with a patch from its previous manifest, which this command does not read")
-	live := withoutOwners(p.Live)
+	live := kube.WithoutServerMetadata(p.Live)
 	delete(live.Object, "status")
-	for _, name := range []string{"uid", "resourceVersion", "generation", "creationTimestamp"} {
-		unstructured.RemoveNestedField(live.Object, "metadata", name)
-	}
 	whole, err := ownership.NewIntent(p.schemas, p.intent.Manager(), live)
 	if err != nil {
 		return nil, err

@@ -39,11 +39,9 @@ type prediction struct {
 }
 
 func newPrediction(c *kube.Client, method tools.Method, manifest, live *unstructured.Unstructured) (*prediction, error) {
-	p := &prediction{Forecast: Forecast{Live: live, Method: method}, client: c, manifest: method.Marked(manifest, live)}
+	p := &prediction{Forecast: Forecast{Live: live, Method: method}, client: c, manifest: kube.WithoutServerMetadata(method.Marked(manifest, live))}
 	p.manifest.SetNamespace(live.GetNamespace())
-	for _, name := range []string{"managedFields", "resourceVersion", "creationTimestamp"} {
-		unstructured.RemoveNestedField(p.manifest.Object, "metadata", name)
-	}
+	p.manifest.SetUID(manifest.GetUID()) // the API server rejects the UID of another object, so the dry run must have it
 	p.stored = AsStored(p.manifest)
 	var err error
 	if p.schemas, err = c.Types(manifest.GroupVersionKind()); err != nil {
