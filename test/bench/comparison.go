@@ -19,7 +19,7 @@ type comparison struct {
 	options              compare.Options
 	sizes, foreign       string
 	sides, operatorFlags string
-	output, plots        string
+	output               string
 }
 
 func (c *comparison) register(flags *flag.FlagSet) {
@@ -31,13 +31,12 @@ func (c *comparison) register(flags *flag.FlagSet) {
 	flags.StringVar(&c.options.Baseline, "baseline", "", "compare: binary of another build of the operator, to measure as one more side.")
 	flags.StringVar(&c.operatorFlags, "operator-flags", "--max-concurrent-reconciles=8", "compare, shards: flags of the operator, separated by spaces.")
 	flags.StringVar(&c.output, "json", "", "compare, shards: file for the results of each round, as JSON Lines.")
-	flags.StringVar(&c.plots, "plots", "", "compare, shards: folder for charts, as SVG.")
 	flags.StringVar(&c.options.Profiles, "profile", "", "compare: folder for CPU profiles of the operator, one for each phase.")
 }
 
 func (c *comparison) run(ctx context.Context) error {
 	figures, err := c.measure(ctx, c.options, "200")
-	return errors.Join(err, compare.Write(os.Stdout, figures), compare.Plot(c.plots, figures))
+	return errors.Join(err, compare.Write(os.Stdout, figures))
 }
 
 // runShards measures one, two and three operators that share the Applications.
@@ -45,7 +44,7 @@ func (c *comparison) runShards(ctx context.Context) error {
 	o := c.options
 	o.Operators, o.Profiles = []int{1, 2, 3}, ""
 	figures, err := c.measure(ctx, o, "600")
-	return errors.Join(err, compare.WriteShards(os.Stdout, figures), compare.PlotShards(c.plots, figures))
+	return errors.Join(err, compare.WriteShards(os.Stdout, figures))
 }
 
 // measure returns the figures of each round, and saves them.

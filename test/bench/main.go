@@ -42,7 +42,6 @@ func run(ctx context.Context, args []string) error {
 		{"memory", measureMemory},
 		{"bystander", measureBystander},
 		{"resync", measureResync},
-		{"schema", measureSchema},
 		{"load", func(ctx context.Context) error { return measureLoad(ctx, cmp.Or(c.sizes, "200")) }},
 	}
 	names := make([]string, len(benchmarks))

@@ -64,7 +64,7 @@ var columns = []column{
 }
 
 var shardColumns = []column{
-	throughput,
+	{"Applications per second", "%.0f", func(f *Figures) float64 { return float64(f.Concerned) / f.Wall.Seconds() }},
 	{"operators' CPU, ms", "%.2f", own},
 	{"API server's CPU, ms", "%.2f", server},
 	{"API server, % of all cores", "%.0f", func(f *Figures) float64 {
@@ -72,8 +72,6 @@ var shardColumns = []column{
 	}},
 	{"largest operator, MiB", "%.0f", peak},
 }
-
-var throughput = column{"Applications per second", "%.0f", func(f *Figures) float64 { return float64(f.Concerned) / f.Wall.Seconds() }}
 
 // writeFigures writes a table of all sides' figures. Each cell has the median and, if the rounds differ, their range.
 func writeFigures(to io.Writer, columns []column, all []Figures) error {
