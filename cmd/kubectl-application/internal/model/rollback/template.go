@@ -2,7 +2,6 @@ package rollback
 
 import (
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -10,6 +9,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 )
 
 var (
@@ -103,13 +103,5 @@ func isDefault(path fieldpath.Path, content any) bool {
 	return record.IsDefault(path, content)
 }
 
-// defaultPullPolicy returns the imagePullPolicy that the API server gives a container that has none. It does not update
-// the field when the image changes later.
-func defaultPullPolicy(image string) string {
-	name, _, hasDigest := strings.Cut(image, "@")
-	_, tag, hasTag := strings.Cut(name[strings.LastIndex(name, "/")+1:], ":")
-	if tag == "latest" || !hasTag && !hasDigest {
-		return string(corev1.PullAlways)
-	}
-	return string(corev1.PullIfNotPresent)
-}
+// defaultPullPolicy returns the default imagePullPolicy for an image, as a value of a template.
+func defaultPullPolicy(image string) string { return string(defaults.PullPolicy(image)) }

@@ -3,7 +3,6 @@ package toolapply
 import (
 	"encoding/base64"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -13,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 )
 
 var dataField, stringDataField = fieldpath.FieldNameElement("data"), fieldpath.FieldNameElement("stringData")
@@ -110,8 +110,7 @@ func isDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 		return equal(current, siblings["port"])
 	case "imagePullPolicy":
 		image, _ := siblings["image"].(string)
-		isLatest := strings.HasSuffix(image, ":latest") || !strings.Contains(image[strings.LastIndex(image, "/")+1:], ":")
-		return isLatest && current == "Always" || !isLatest && current == "IfNotPresent"
+		return current == string(defaults.PullPolicy(image))
 	case "maxSurge", "maxUnavailable":
 		if live.GetKind() == "Deployment" {
 			return current == "25%"
