@@ -17,16 +17,17 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/diffview"
 )
 
 type options struct {
-	factory    *cli.Factory
-	input      manifest.Input
-	serverSide bool
-	// chosen is the apply method that the flags select. Its empty fields default to the method of earlier applies.
-	chosen fileapply.Method
-	redact bool
+	factory *cli.Factory
+	input   manifest.Input
+	// manager and serverSide are empty unless their flags are set.
+	manager    string
+	serverSide *bool
+	redact     bool
 }
 
 const (
@@ -37,6 +38,7 @@ const (
 // NewCommand returns "kubectl application diff".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{factory: f}
+	var serverSide bool
 	cmd := &cobra.Command{
 		Use:   "diff (NAME | -f FILE)",
 		Short: "Preview the changes to an Application's children",
@@ -66,16 +68,16 @@ result is unknown.`,
 		ValidArgsFunction: f.CompleteNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed(serverSideFlag) {
-				o.chosen.Mode = fileapply.ModeOf(o.serverSide)
+				o.serverSide = &serverSide
 			}
 			return o.run(cmd.Context(), args)
 		},
 	}
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Applications")
-	flags.StringVar(&o.chosen.Manager, fieldManagerFlag, "",
+	flags.StringVar(&o.manager, fieldManagerFlag, "",
 		"The field manager that applies the file. Default: the manager that has applied most of the Application's spec, or else kubectl.")
-	flags.BoolVar(&o.serverSide, serverSideFlag, false,
+	flags.BoolVar(&serverSide, serverSideFlag, false,
 		"Assume Server-Side Apply; --server-side=false assumes client-side apply. Default: the method that was used for this Application before.")
 	cli.AddRedact(cmd, &o.redact)
 	cli.CompleteNothing(cmd, fieldManagerFlag)
@@ -86,7 +88,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if (len(args) == 0) == (len(o.input.Names()) == 0) {
 		return errors.New("name either an Application or, with --filename, a file")
 	}
-	if o.chosen.Mode != "" && len(o.input.Names()) == 0 {
+	if o.serverSide != nil && len(o.input.Names()) == 0 {
 		return fmt.Errorf("--%s applies only to files: name one with --filename", serverSideFlag)
 	}
 	c, err := o.factory.Client()
@@ -103,12 +105,12 @@ func (o *options) run(ctx context.Context, args []string) error {
 	}
 	differs, budgets := false, map[string][]state.Budget{}
 	for _, s := range subjects {
-		view.Warn(s)
+		view.Warn(fileapply.Of(s))
 		if !s.App.DeletionTimestamp.IsZero() {
 			continue
 		}
 		outcomes, failure := operatorapply.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
-		if err := cmp.Or(view.Print(ctx, s, outcomes), failure); err != nil {
+		if err := cmp.Or(view.Print(ctx, fileapply.Of(s), outcomes), failure); err != nil {
 			return err
 		}
 		namespace := s.App.Namespace
@@ -132,12 +134,12 @@ func (o *options) run(ctx context.Context, args []string) error {
 }
 
 // subjects returns the named Application as it is stored, or the files' Applications as they would be after an apply.
-func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*fileapply.Result, error) {
+func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*toolapply.AppliedFile, error) {
 	if len(args) > 0 {
 		app, application, err := c.Application(ctx, args[0])
-		return []*fileapply.Result{{App: app, Application: application}}, err
+		return []*toolapply.AppliedFile{{App: app, Application: application}}, err
 	}
-	var subjects []*fileapply.Result
+	var subjects []*toolapply.AppliedFile
 	for _, file := range o.input.Names() {
 		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
 		if err != nil {
@@ -149,7 +151,7 @@ func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) (
 		for i := range read.Applications {
 			fromFile := &read.Applications[i]
 			fromFile.SetNamespace(c.Namespace)
-			s, err := fileapply.Predict(ctx, c.In(fromFile.Namespace), fromFile.Content, fromFile.Origin, o.chosen)
+			s, err := toolapply.PredictApplication(ctx, c.In(fromFile.Namespace), fromFile.Content, fromFile.Origin, o.manager, o.serverSide)
 			if err != nil {
 				return nil, err
 			}

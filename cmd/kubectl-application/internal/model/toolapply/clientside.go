@@ -1,6 +1,7 @@
 package toolapply
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -27,15 +28,10 @@ func (p *prediction) applyClientSide(ctx context.Context) (*unstructured.Unstruc
 	if err != nil {
 		return nil, err
 	}
-	merged := withoutOwners(p.Live)
-	if typed, unknown := clientgoscheme.Scheme.New(merged.GroupVersionKind()); unknown == nil {
-		merged.Object, err = mergeStrategically(previous, p.stored.Object, merged.Object, typed)
-	} else {
-		if p.Method.UsesHelm() {
-			p.estimate("client-side Helm overwrites a field of a custom resource only if the chart changes it, which this result assumes")
-		}
-		mergeChanges(previous, p.stored.DeepCopy().Object, merged.Object, !p.Method.UsesHelm())
+	if p.Method.UsesHelm() && !isBuiltIn(p.Live) {
+		p.estimate("client-side Helm overwrites a field of a custom resource only if the chart changes it, which this result assumes")
 	}
+	merged, err := mergeClientSide(previous, p.stored, p.Live, !p.Method.UsesHelm())
 	if err != nil && isSecret(p.Live) {
 		return nil, errors.New("the client-side patch cannot be computed") // the error would quote the data
 	} else if err != nil {
@@ -53,7 +49,8 @@ func (p *prediction) applyClientSide(ctx context.Context) (*unstructured.Unstruc
 func (p *prediction) previousManifest() (map[string]any, error) {
 	if !p.Method.UsesHelm() {
 		p.estimate(p.Method.Name + " applies client-side, so its patch was computed from the annotation " + corev1.LastAppliedConfigAnnotation)
-		return AsStored(&unstructured.Unstructured{Object: lastApplied(p.Live)}).Object, nil
+		previous, _ := lastApplied(p.Live) // the result is an estimate even with a valid annotation
+		return AsStored(&unstructured.Unstructured{Object: previous}).Object, nil
 	}
 	p.estimate("Helm upgrades this release client-side, with a patch from its previous manifest, which this command does not read")
 	live := kube.WithoutServerMetadata(p.Live)
@@ -77,17 +74,31 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 	return previous.Object().Object, nil
 }
 
-// lastApplied returns the manifest that client-side kubectl has recorded in an object. It is empty if there is none.
-func lastApplied(live *unstructured.Unstructured) map[string]any {
+// lastApplied returns the manifest that client-side kubectl has recorded in an object. It is empty if there is none,
+// and also beside an error.
+func lastApplied(live *unstructured.Unstructured) (map[string]any, error) {
 	var manifest map[string]any
-	if err := utiljson.Unmarshal([]byte(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &manifest); err != nil || manifest == nil {
-		return map[string]any{}
+	recorded := cmp.Or(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation], "{}")
+	if err := utiljson.Unmarshal([]byte(recorded), &manifest); err != nil || manifest == nil {
+		return map[string]any{}, err
 	}
 	// kubectl records the annotations even if there are none, and never deletes the whole map.
 	if annotations, _, _ := unstructured.NestedMap(manifest, "metadata", "annotations"); len(annotations) == 0 {
 		unstructured.RemoveNestedField(manifest, "metadata", "annotations")
 	}
-	return manifest
+	return manifest, nil
+}
+
+// mergeClientSide returns a live object, without managedFields, after the patch from the previous manifest to the next.
+// A custom resource has no patch strategy, so it gets a JSON merge patch; see mergeChanges for resetsDrift.
+func mergeClientSide(previous map[string]any, next, live *unstructured.Unstructured, resetsDrift bool) (merged *unstructured.Unstructured, err error) {
+	merged = withoutOwners(live)
+	if typed, unknown := clientgoscheme.Scheme.New(merged.GroupVersionKind()); unknown == nil {
+		merged.Object, err = mergeStrategically(previous, next.Object, merged.Object, typed)
+	} else {
+		mergeChanges(previous, next.DeepCopy().Object, merged.Object, resetsDrift)
+	}
+	return merged, err
 }
 
 // mergeStrategically returns a built-in object after a three-way strategic merge patch.

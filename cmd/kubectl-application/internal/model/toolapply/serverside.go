@@ -56,13 +56,12 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 	return p.mergeAndAdmit(ctx, p.Method.Absorbs)
 }
 
-// mergeAndAdmit returns the object after an apply by a manager that has absorbed the selected entries, and has taken
-// all conflicting fields.
+// mergeAndAdmit returns the result of mergeServerSide as the API server would store it.
 func (p *prediction) mergeAndAdmit(ctx context.Context, absorbs func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
 	if slices.ContainsFunc(p.owners, func(e managedfields.Entry) bool { return e.Subresource == "" && e.APIVersion != p.Live.GetAPIVersion() }) {
 		p.estimate("some fields are recorded in another API version, which only the API server can convert")
 	}
-	merged, err := p.merge(absorbs)
+	merged, err := mergeServerSide(p.intent, p.Live, absorbs)
 	if err != nil {
 		return nil, err
 	}
@@ -77,9 +76,16 @@ func (p *prediction) mergeAndAdmit(ctx context.Context, absorbs func(managedfiel
 	return nil, p.rejected(err)
 }
 
-func (p *prediction) merge(absorbs func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
-	applier, rewrite, live := p.intent.Manager(), &ownership.Rewrite{}, p.Live.DeepCopy()
-	for _, entry := range p.owners {
+// mergeServerSide returns the object after an apply by a manager that has absorbed the selected entries, and has taken
+// all conflicting fields.
+func mergeServerSide(intent *ownership.Intent, live *unstructured.Unstructured, absorbs func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
+	owners, err := intent.Owners(live)
+	if err != nil {
+		return nil, err
+	}
+	live = live.DeepCopy()
+	applier, rewrite := intent.Manager(), &ownership.Rewrite{}
+	for _, entry := range owners {
 		if entry.Manager == applier || absorbs(entry) {
 			entry.Manager, entry.APIVersion = applier, live.GetAPIVersion()
 		}
@@ -91,7 +97,7 @@ func (p *prediction) merge(absorbs func(managedfields.Entry) bool) (*unstructure
 			return nil, err
 		}
 		live.SetManagedFields(entries)
-		merged, conflicts, err := p.intent.Merge(live)
+		merged, conflicts, err := intent.Merge(live)
 		if err != nil {
 			return nil, err
 		} else if merged != nil {
@@ -147,8 +153,9 @@ func (p *prediction) estimateConflicts() ([]ownership.Conflict, error) {
 			}
 		}
 	}
+	previous, _ := lastApplied(p.Live) // the API server ignores an annotation that it cannot decode
 	// The API server lets kubectl change the fields of its last client-side apply.
 	return slices.DeleteFunc(conflicts, func(c ownership.Conflict) bool {
-		return p.Method.Tool == tools.Kubectl && c.Manager == tools.ClientSideManager && ownership.ValueAt(lastApplied(p.Live), c.Path) != nil
+		return p.Method.Tool == tools.Kubectl && c.Manager == tools.ClientSideManager && ownership.ValueAt(previous, c.Path) != nil
 	}), nil
 }

@@ -1,16 +1,13 @@
 package tools
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // IsHook reports whether a manifest is created anew for an event of the release, instead of being applied. Helm's hooks
@@ -32,26 +29,6 @@ func (t *Tool) Migrates(entry managedfields.Entry) bool {
 	}
 	return t.migratesPrefix != "" && strings.HasPrefix(entry.Name, t.migratesPrefix) ||
 		entry.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(t.migratesUpdates, entry.Name)
-}
-
-// Migrated returns a copy of an object in which the applier owns the fields of the selected entries.
-func Migrated(
-	live *unstructured.Unstructured, applier managedfields.Manager, selects func(managedfields.Entry) bool,
-) (*unstructured.Unstructured, error) {
-	live = live.DeepCopy()
-	rewrite, err := ownership.NewRewrite(live)
-	if errors.Is(err, ownership.ErrNoRecord) {
-		return live, nil
-	} else if err != nil {
-		return nil, err
-	}
-	for _, entry := range managedfields.Recorded(live).Filter(selects) {
-		rewrite.Drop(entry.Fields, func(m managedfields.Manager) bool { return m == entry.Manager })
-		rewrite.Add(entry.Fields, applier, live.GetAPIVersion(), metav1.Now())
-	}
-	entries, err := rewrite.Entries()
-	live.SetManagedFields(entries)
-	return live, err
 }
 
 func hasAnyPrefix(key string, prefixes []string) bool {

@@ -1,6 +1,7 @@
 package tools
 
 import (
+	"cmp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -42,6 +43,24 @@ func FileManager(managed managedfields.Entries, decisive ...fieldpath.Path) (man
 		return append(rank, int64(managedfields.Inside(e.Fields, specPath).Leaves().Size()), ptr.Deref(e.Time, metav1.Time{}).Unix())
 	}
 	return slices.MaxFunc(candidates, func(a, b managedfields.Entry) int { return slices.Compare(rank(a), rank(b)) }), true
+}
+
+// FileMethod returns the method by which the user's file is applied to a live object, and whether that method has
+// applied the object before. If the user has chosen no manager, or serverSide is nil, earlier applies decide.
+func FileMethod(live metav1.Object, manager string, serverSide *bool) (method Method, isRecorded bool) {
+	managed := managedfields.Recorded(live)
+	var applier string
+	if entry, found := FileManager(managed); found && entry.Operation == metav1.ManagedFieldsOperationApply {
+		applier = entry.Name
+	}
+	if !managed.Fields(managedfields.Applier(manager)).Empty() {
+		applier = manager
+	}
+	method = Method{Tool: ByManager(cmp.Or(manager, applier, Kubectl.Manager)), ClientSide: !ptr.Deref(serverSide, applier != "" || manager != "")}
+	if method.ClientSide {
+		return method, live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
+	}
+	return method, method.Manager == applier
 }
 
 func oneIf(condition bool) int64 {

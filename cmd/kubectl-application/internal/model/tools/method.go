@@ -11,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
 const (
@@ -43,6 +44,17 @@ func (t *Tool) MethodFor(manifest, live metav1.Object, wasClientSide bool, serve
 		m.ClientSide = strings.Contains(options, "ServerSideApply=false") || m.ClientSide && !strings.Contains(options, "ServerSideApply=true")
 	}
 	return m
+}
+
+// KubectlCommand returns the command with which kubectl would apply a file by this method.
+func (m Method) KubectlCommand() string {
+	switch {
+	case m.ClientSide:
+		return "kubectl apply"
+	case m.Tool == Kubectl:
+		return "kubectl apply --server-side"
+	}
+	return shell.Target{}.Kubectl("apply", "--server-side", "--field-manager="+m.Manager)
 }
 
 // Absorbs reports whether this apply folds an entry into the tool's own.

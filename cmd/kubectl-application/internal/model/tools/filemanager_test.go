@@ -1,4 +1,4 @@
-package fileapply
+package tools
 
 import (
 	"testing"
@@ -20,12 +20,12 @@ func TestApplyMethodDefaultsToMethodOfEarlierApplies(t *testing.T) {
 			FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1("{" + fields + "}"),
 		}
 	}
-	const apply, update = metav1.ManagedFieldsOperationApply, metav1.ManagedFieldsOperationUpdate
 	const one, two = `"f:spec":{"f:image":{}}`, `"f:spec":{"f:image":{},"f:port":{}}`
 	flux := entry("flux", apply, 1, two)
 	byKubectl := entry("kubectl-client-side-apply", update, 1, annotation+","+two)
 	for name, tc := range map[string]struct {
-		chosen     Method
+		manager    string
+		serverSide *bool
 		entries    []metav1.ManagedFieldsEntry
 		annotated  bool
 		want       string
@@ -41,11 +41,11 @@ func TestApplyMethodDefaultsToMethodOfEarlierApplies(t *testing.T) {
 		"only the operator's finalizer entry": {
 			entries: []metav1.ManagedFieldsEntry{entry(v1alpha1.FieldManagerFinalizer, apply, 1, `"f:metadata":{"f:finalizers":{}}`)}, want: "kubectl apply",
 		},
-		"a chosen new manager":                 {chosen: Method{Manager: "me"}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=me"},
-		"a chosen manager with few fields":     {chosen: Method{Manager: "images"}, entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply --server-side --field-manager=images", isRecorded: true},
-		"a chosen manager after Helm 3":        {chosen: Method{Manager: "flux"}, entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply --server-side --field-manager=flux"},
-		"server-side chosen after client-side": {chosen: Method{Mode: ServerSide}, entries: []metav1.ManagedFieldsEntry{byKubectl}, annotated: true, want: "kubectl apply --server-side"},
-		"client-side chosen after server-side": {chosen: Method{Mode: ClientSide}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply"},
+		"a chosen new manager":                 {manager: "me", entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=me"},
+		"a chosen manager with few fields":     {manager: "images", entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply --server-side --field-manager=images", isRecorded: true},
+		"a chosen manager after Helm 3":        {manager: "flux", entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply --server-side --field-manager=flux"},
+		"server-side chosen after client-side": {serverSide: new(true), entries: []metav1.ManagedFieldsEntry{byKubectl}, annotated: true, want: "kubectl apply --server-side"},
+		"client-side chosen after server-side": {serverSide: new(false), entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := &unstructured.Unstructured{}
@@ -53,9 +53,9 @@ func TestApplyMethodDefaultsToMethodOfEarlierApplies(t *testing.T) {
 			if tc.annotated {
 				live.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: "{}"})
 			}
-			got, isRecorded := tc.chosen.complete(live)
-			if got.String() != tc.want || isRecorded != tc.isRecorded {
-				t.Errorf("got %s, recorded: %t", got, isRecorded)
+			got, isRecorded := FileMethod(live, tc.manager, tc.serverSide)
+			if got.KubectlCommand() != tc.want || isRecorded != tc.isRecorded {
+				t.Errorf("got %s, recorded: %t", got.KubectlCommand(), isRecorded)
 			}
 		})
 	}
