@@ -1,5 +1,5 @@
-// Package podhealth derives from the status of a pod whether the pod runs, and if not, why. The operator and the kubectl
-// plugin share it.
+// Package podhealth derives from their statuses whether a Deployment has rolled out and whether a pod runs, and if not, why.
+// The operator and the kubectl plugin share it.
 package podhealth
 
 import (

@@ -10,18 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/reach"
 )
-
-// These texts describe the steps of a normal rollout. They follow from the Deployment's counts, and alternate with them.
-const (
-	stepUnobserved  = "has been changed and waits for the Deployment controller"
-	stepCreating    = "has yet to create pods of the new template"
-	stepUnavailable = "waits for its pods to become available"
-	stepRemoving    = "has yet to remove pods of an old template"
-)
-
-var withoutSteps = strings.NewReplacer(stepUnobserved, "", stepCreating, "", stepUnavailable, "", stepRemoving, "")
 
 // DiffersOnlyInProgress reports whether two statuses are equal, except for the copy of the Deployment's status and the parts
 // that follow from its counts. It ignores the conditions of other controllers.
@@ -33,7 +24,7 @@ func DiffersOnlyInProgress(a, b *v1alpha1.ApplicationStatus) bool {
 }
 
 func withoutProgress(s v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
-	s.DeploymentStatus, s.Message = nil, withoutSteps.Replace(s.Message)
+	s.DeploymentStatus, s.Message = nil, podhealth.WithoutSteps(s.Message)
 	s.Conditions = slices.DeleteFunc(slices.Clone(s.Conditions), func(c metav1.Condition) bool {
 		return !slices.Contains(v1alpha1.OwnConditions, c.Type)
 	})
@@ -41,7 +32,7 @@ func withoutProgress(s v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
 	for i := range s.Conditions {
 		switch c := &s.Conditions[i]; c.Type {
 		case v1alpha1.ConditionReady:
-			c.Message = withoutSteps.Replace(c.Message)
+			c.Message = podhealth.WithoutSteps(c.Message)
 		case v1alpha1.ConditionAvailable:
 			c.ObservedGeneration = 0 // it follows the Deployment's observedGeneration
 		}
@@ -54,7 +45,7 @@ func withoutProgress(s v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
 func IsOnlyProgress(before, after *appsv1.Deployment) bool {
 	stage := func(d *appsv1.Deployment) state {
 		s := progress(d)
-		s.message = withoutSteps.Replace(s.message)
+		s.message = podhealth.WithoutSteps(s.message)
 		return s
 	}
 	// The generation covers the spec.

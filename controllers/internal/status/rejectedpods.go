@@ -4,33 +4,17 @@ import (
 	"regexp"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// rejectedPods returns the reason why the pods or the ReplicaSet of a Deployment were rejected, if they were.
-func rejectedPods(deployment *appsv1.Deployment) (why string, rejected bool) {
-	c := rejectedReplicaSet(deployment)
-	if c == nil {
-		c = deploymentCondition(deployment, appsv1.DeploymentReplicaFailure)
-		if c == nil || c.Status != corev1.ConditionTrue {
-			return "", false
-		}
-	}
+// rejectedPods explains the condition with which a Deployment reports that its pods or its ReplicaSet were rejected.
+func rejectedPods(c *appsv1.DeploymentCondition) string {
 	explanation := usedQuota.ReplaceAllString(rejectedObject.ReplaceAllString(c.Message, ""), "$1")
 	if explanation == "" {
 		explanation = c.Reason
 	}
-	return "cannot create its pods: " + printable.Line(explanation, maxReportedText), true
-}
-
-// rejectedReplicaSet returns the condition that reports a rejected ReplicaSet, or nil.
-func rejectedReplicaSet(deployment *appsv1.Deployment) *appsv1.DeploymentCondition {
-	if c := deploymentCondition(deployment, appsv1.DeploymentProgressing); c != nil && c.Reason == "ReplicaSetCreateError" {
-		return c
-	}
-	return nil
+	return "cannot create its pods: " + printable.Line(explanation, maxReportedText)
 }
 
 var (

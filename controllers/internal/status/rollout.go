@@ -8,18 +8,18 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
 // rollout is the state of the pods, as the Deployment reports it.
 type rollout struct {
-	// progress is True when `kubectl rollout status` would succeed.
+	// progress is True once the Deployment has rolled out.
 	progress state
 	// available is the Deployment's own Available condition.
 	available state
@@ -46,12 +46,8 @@ func observeRollout(live ownership.Object) rollout {
 		return rollout{progress: missing, available: missing}
 	}
 	s := progress(deployment)
-	return rollout{progress: s, available: availability(deployment), outdated: isOutdated(deployment),
-		failed: s.reason == v1alpha1.ReasonProgressDeadlineExceeded}
-}
-
-func isOutdated(deployment *appsv1.Deployment) bool {
-	return deployment.Status.ObservedGeneration < deployment.Generation
+	return rollout{progress: s, available: availability(deployment), failed: s.reason == v1alpha1.ReasonProgressDeadlineExceeded,
+		outdated: deployment.Status.ObservedGeneration < deployment.Generation}
 }
 
 func availability(deployment *appsv1.Deployment) state {
@@ -77,53 +73,24 @@ var validReason = regexp.MustCompile(`^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$`)
 const maxReason = 1024
 
 func progress(deployment *appsv1.Deployment) state {
-	status := &deployment.Status
-	is := func(status metav1.ConditionStatus, reason, text string) state {
-		return state{status: status, reason: reason, message: fmt.Sprintf("Deployment %s %s", deployment.Name, text)}
-	}
-	waiting := func(text string) state { return is(falseStatus, v1alpha1.ReasonProgressing, text) }
-	rejection, isRejected := rejectedPods(deployment)
-	if isOutdated(deployment) {
-		// The Deployment controller observes a generation only after it has created its ReplicaSet.
-		if rejectedReplicaSet(deployment) != nil {
-			return is(falseStatus, v1alpha1.ReasonReplicaFailure, rejection)
-		}
-		return waiting(stepUnobserved)
-	}
-	replicas := ptr.Deref(deployment.Spec.Replicas, 1)
-	replaced := status.UpdatedReplicas >= replicas && status.Replicas <= status.UpdatedReplicas
-	// A paused Deployment keeps its old failure conditions even after their cause is corrected, so check for a pause first.
-	if deployment.Spec.Paused && !replaced {
-		return waiting(fmt.Sprintf("is paused%s: its rollout continues once its .spec.paused is no longer true", pausedBy(deployment)))
-	}
-	if c := deploymentCondition(deployment, appsv1.DeploymentProgressing); c != nil && c.Reason == "ProgressDeadlineExceeded" {
-		why := "look at its pods, then correct the spec"
-		if isRejected {
-			why = "it " + rejection
-		}
-		return is(falseStatus, v1alpha1.ReasonProgressDeadlineExceeded, "made no progress within its deadline: "+why)
-	}
-
-	// The ReplicaSet retries rejected pods indefinitely.
-	complete := replaced && status.AvailableReplicas >= status.UpdatedReplicas
-	if isRejected && !complete {
-		return is(falseStatus, v1alpha1.ReasonReplicaFailure, rejection)
-	}
-
+	r := podhealth.RolloutOf(deployment)
+	s, text := state{status: falseStatus, reason: r.Reason}, r.Step
 	switch {
-	case status.UpdatedReplicas > 0 && status.UnavailableReplicas > 0:
-		return waiting(stepUnavailable)
-	case status.UpdatedReplicas < replicas:
-		return waiting(stepCreating)
-	case status.Replicas > status.UpdatedReplicas:
-		return waiting(stepRemoving)
-	case status.AvailableReplicas < status.UpdatedReplicas:
-		return waiting(stepUnavailable)
-	case replicas == 0:
-		return is(trueStatus, v1alpha1.ReasonRolledOut, "is scaled to zero")
-	default:
-		return is(trueStatus, v1alpha1.ReasonRolledOut, "has rolled out")
+	case r.Reason == v1alpha1.ReasonRolledOut:
+		s.status = trueStatus
+	case r.Paused:
+		text = fmt.Sprintf("is paused%s: its rollout continues once its .spec.paused is no longer true", pausedBy(deployment))
+	case r.Reason == v1alpha1.ReasonReplicaFailure:
+		text = rejectedPods(r.Rejection)
+	case r.Reason == v1alpha1.ReasonProgressDeadlineExceeded:
+		why := "look at its pods, then correct the spec"
+		if r.Rejection != nil {
+			why = "it " + rejectedPods(r.Rejection)
+		}
+		text = "made no progress within its deadline: " + why
 	}
+	s.message = fmt.Sprintf("Deployment %s %s", deployment.Name, text)
+	return s
 }
 
 // pausedBy names the managers that own spec.paused of a Deployment.

@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -142,7 +143,7 @@ func judge(r Release, o observation) Verdict {
 // judgePods returns a pending verdict unless the spec is applied, and its pods are available and stay up.
 func judgePods(o observation) (v Verdict, isPending bool) {
 	ready := currentCondition(o.app, v1alpha1.ConditionReady)
-	isRollingOut := o.deployment != nil && !isComplete(o.deployment)
+	isRollingOut := o.deployment != nil && !podhealth.RolloutOf(o.deployment).Complete
 	switch {
 	case ready.Status != metav1.ConditionTrue && !slices.Contains(rolloutReasons, ready.Reason):
 		return Verdict{Message: ready.Message}, true
@@ -198,7 +199,7 @@ func obstacle(r Release, o observation) Verdict {
 	case o.imageOwners != "" && !r.AllowYielded:
 		return fail(fmt.Sprintf("the image is yielded to %s, so Deployment %s %s (--allow-yielded accepts that)", o.imageOwners, app.Name, liveImage(o)),
 			"application", "take", app.Name, "--field="+desired.ImagePath(app).String())
-	case o.deployment != nil && isHeldByPause(o.deployment):
+	case o.deployment != nil && podhealth.RolloutOf(o.deployment).Paused:
 		return fail(fmt.Sprintf("the rollout of Deployment %s is paused", app.Name), resume(o)...)
 	case isStalled && !deadlinePredatesGeneration(o):
 		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + stalled.Message, isAboutPods: true}
@@ -246,18 +247,6 @@ func isScaledToZero(o observation) bool {
 	// The counts in the status may be ten seconds old, unlike the message.
 	return ptr.Deref(o.app.Status.DeploymentStatus, appsv1.DeploymentStatus{}).Replicas == 0 ||
 		strings.Contains(o.app.Status.Message, "Deployment "+o.app.Name+" is scaled to zero")
-}
-
-func isComplete(d *appsv1.Deployment) bool {
-	return d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas >= ptr.Deref(d.Spec.Replicas, 1) &&
-		d.Status.Replicas <= d.Status.UpdatedReplicas && d.Status.AvailableReplicas >= d.Status.UpdatedReplicas
-}
-
-// isHeldByPause reports whether a pause blocks a Deployment's rollout: old pods remain, or no pod has the current
-// template. A pause does not prevent scaling.
-func isHeldByPause(d *appsv1.Deployment) bool {
-	return d.Spec.Paused && d.Status.ObservedGeneration >= d.Generation && ptr.Deref(d.Spec.Replicas, 1) > 0 &&
-		(d.Status.Replicas > d.Status.UpdatedReplicas || d.Status.UpdatedReplicas == 0)
 }
 
 // resume returns the kubectl arguments that unpause a Deployment. If spec.deployment sets the pause, they edit the

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
 // success returns the verdict for a release that has rolled out. Its message names anything that was not verified.
@@ -51,20 +52,11 @@ func describe(c *metav1.Condition) string {
 // progress describes a rollout from the Deployment alone. The Application's status is older, so its message could
 // contradict the counts.
 func progress(d *appsv1.Deployment) string {
-	step := "waits for its pods to become available"
-	switch status := &d.Status; {
-	case status.ObservedGeneration < d.Generation:
-		step = "has been changed and waits for the Deployment controller"
-	case isComplete(d):
+	r := podhealth.RolloutOf(d)
+	if r.Complete {
 		return "waiting for the operator to update the status" + counts(d)
-	case status.UpdatedReplicas > ptr.Deref(d.Spec.Replicas, 1):
-		step = "is scaling down"
-	case status.UpdatedReplicas < ptr.Deref(d.Spec.Replicas, 1) && (status.UpdatedReplicas == 0 || status.UnavailableReplicas == 0):
-		step = "has yet to create pods of the new template"
-	case status.Replicas > status.UpdatedReplicas && status.AvailableReplicas >= status.Replicas:
-		step = "has yet to remove pods of an old template"
 	}
-	return fmt.Sprintf("Deployment %s %s%s", d.Name, step, counts(d))
+	return fmt.Sprintf("Deployment %s %s%s", d.Name, r.Step, counts(d))
 }
 
 // diagnoses returns the sentences of the operator's message other than the one about the Deployment's progress. They

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -31,7 +32,7 @@ func newPods(s *state.State) (pods []*corev1.Pod) {
 		switch {
 		case current != nil:
 			return metav1.IsControlledBy(pod, current)
-		case isComplete(s.Deployment):
+		case podhealth.RolloutOf(s.Deployment).Complete:
 			return isActive(pod)
 		}
 		// The user may lack the permission to list ReplicaSets.

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/podhealth"
@@ -28,26 +27,20 @@ const (
 
 // OfDeployment summarizes the state of a Deployment.
 func OfDeployment(deployment *appsv1.Deployment) string {
-	status := func(conditionType appsv1.DeploymentConditionType) corev1.ConditionStatus {
-		for _, condition := range deployment.Status.Conditions {
-			if condition.Type == conditionType {
-				return condition.Status
-			}
-		}
-		return corev1.ConditionUnknown
+	isAvailable := func(c appsv1.DeploymentCondition) bool {
+		return c.Type == appsv1.DeploymentAvailable && c.Status == corev1.ConditionTrue
 	}
-	replaced := deployment.Status.UpdatedReplicas >= ptr.Deref(deployment.Spec.Replicas, 1) &&
-		deployment.Status.Replicas <= deployment.Status.UpdatedReplicas
-	switch {
+	switch r := podhealth.RolloutOf(deployment); {
 	case deployment.DeletionTimestamp != nil:
 		return Terminating
-	case deployment.Spec.Paused && !replaced: // checked first, because an old failure stays in the conditions while it is paused
+	case r.Paused:
 		return Paused
-	case status(appsv1.DeploymentProgressing) == corev1.ConditionFalse:
+	case r.Reason == v1alpha1.ReasonProgressDeadlineExceeded,
+		r.Rejection != nil && r.Rejection.Type == appsv1.DeploymentProgressing: // without a ReplicaSet, no deadline will expire
 		return Stuck
-	case deployment.Status.ObservedGeneration != deployment.Generation, !replaced:
+	case !r.Replaced:
 		return RollingOut
-	case status(appsv1.DeploymentAvailable) == corev1.ConditionTrue:
+	case slices.ContainsFunc(deployment.Status.Conditions, isAvailable):
 		return Available
 	}
 	return NotAvailable

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -166,7 +167,7 @@ func (r *Report) stalledRollout(s *state.State) problem {
 	case ready != nil && ready.Reason == v1alpha1.ReasonReplicaFailure && !r.allUp(s):
 		return problem{ready.Reason, state.Failing, ready.Message}
 	case r.Rollout == state.Stuck:
-		return problem{v1alpha1.ReasonProgressDeadlineExceeded, state.Failing, cmp.Or(r.Waiting, "The rollout has stopped making progress")}
+		return problem{podhealth.RolloutOf(s.Deployment).Reason, state.Failing, cmp.Or(r.Waiting, "The rollout has stopped making progress")}
 	case r.Rollout == state.Paused:
 		return problem{causeRolloutPaused, state.Notice, cmp.Or(r.Waiting, "The Deployment is paused")}
 	}

@@ -33,7 +33,12 @@ func withCondition(conditionType string, status metav1.ConditionStatus, reason, 
 func TestReportNamesAndRatesItsCause(t *testing.T) {
 	type changes []func(*state.State)
 	rollingOut := func(s *state.State) { s.Deployment = fixture.Deployment(fixture.Counts(4, 1, 3)) }
-	stuck := func(s *state.State) { s.Deployment.Status.Conditions[0].Status = corev1.ConditionFalse }
+	notProgressing := func(reason string) func(*state.State) {
+		return func(s *state.State) {
+			fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, reason)(s.Deployment)
+		}
+	}
+	stuck := notProgressing("ProgressDeadlineExceeded")
 	noPods := func(s *state.State) {
 		s.Deployment.Status.ReadyReplicas, s.Deployment.Status.Conditions[1].Status = 0, corev1.ConditionFalse
 	}
@@ -78,6 +83,7 @@ func TestReportNamesAndRatesItsCause(t *testing.T) {
 		"outage":                         {changes{noPods}, 0, "PodsUnavailable", state.Failing},
 		"paused rollout":                 {changes{statustest.PausedRollout}, 0, "RolloutPaused", state.Notice},
 		"stuck rollout":                  {changes{rollingOut, stuck}, 0, "ProgressDeadlineExceeded", state.Failing},
+		"rejected ReplicaSet":            {changes{rollingOut, notProgressing("ReplicaSetCreateError")}, 0, "ReplicaFailure", state.Failing},
 		"failing pod":                    {changes{statustest.Waiting("CrashLoopBackOff", true)}, 0, "CrashLoopBackOff", state.Failing},
 		"diagnosed image":                {changes{rollingOut, diagnosed(pulling)}, 0, "ImagePullBackOff", state.Failing},
 		"diagnosis of recovered pods":    {changes{diagnosed(pulling)}, 0, "", state.Healthy},
