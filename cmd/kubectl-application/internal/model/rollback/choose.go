@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -143,6 +142,6 @@ func (r *request) hotfixError(p *Plan) error {
 
 // isApplied reports whether the operator has applied the current generation.
 func isApplied(app *v1alpha1.Application) bool {
-	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
-	return synced != nil && synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == app.Generation
+	synced := state.CurrentCondition(app, v1alpha1.ConditionSynced)
+	return synced != nil && synced.Status == metav1.ConditionTrue
 }

@@ -43,7 +43,7 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 		return errors.New("its Deployment has no earlier revision to return to")
 	case !hasRestarted && current.Status.AvailableReplicas >= ptr.Deref(s.Deployment.Spec.Replicas, 1):
 		return errors.New("the pods of this release are available")
-	case !hasRestarted && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && currentCondition(s.App, v1alpha1.ConditionStalled) == nil:
+	case !hasRestarted && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && state.CurrentCondition(s.App, v1alpha1.ConditionStalled) == nil:
 		return errors.New("no pod has failed, and --timeout=0 gave the rollout no time")
 	}
 	hasRolledOut, err := t.checkAge(s, current)

@@ -105,7 +105,7 @@ func judge(r Release, o observation) Verdict {
 		return fail("the Application was deleted", "get", "applications."+v1alpha1.GroupName)
 	case app.Spec.Image != r.Image:
 		return fail(fmt.Sprintf("image %s is superseded: spec.image is %s", r.Image, app.Spec.Image))
-	case currentCondition(app, v1alpha1.ConditionReady) == nil:
+	case state.CurrentCondition(app, v1alpha1.ConditionReady) == nil:
 		return Verdict{Message: fmt.Sprintf("waiting for the operator to observe generation %d", app.Generation)}
 	case o.statusOutdated:
 		return Verdict{Message: "waiting for the operator to update the status"}
@@ -142,7 +142,7 @@ func judge(r Release, o observation) Verdict {
 
 // judgePods returns a pending verdict unless the spec is applied, and its pods are available and stay up.
 func judgePods(o observation) (v Verdict, isPending bool) {
-	ready := currentCondition(o.app, v1alpha1.ConditionReady)
+	ready := state.CurrentCondition(o.app, v1alpha1.ConditionReady)
 	isRollingOut := o.deployment != nil && !podhealth.RolloutOf(o.deployment).Complete
 	switch {
 	case ready.Status != metav1.ConditionTrue && !slices.Contains(rolloutReasons, ready.Reason):
@@ -169,7 +169,7 @@ var rolloutReasons = []string{v1alpha1.ReasonProgressing, v1alpha1.ReasonReplica
 
 // blocker returns the condition that fails a release after the grace period, or nil.
 func blocker(app *v1alpha1.Application) *metav1.Condition {
-	if c := currentCondition(app, v1alpha1.ConditionReady); c != nil && c.Reason == v1alpha1.ReasonKindMissing {
+	if c := state.CurrentCondition(app, v1alpha1.ConditionReady); c != nil && c.Reason == v1alpha1.ReasonKindMissing {
 		return c
 	}
 	if c := state.Reachable(app); c != nil && c.Reason == v1alpha1.ReasonRouteRejected {
@@ -181,7 +181,7 @@ func blocker(app *v1alpha1.Application) *metav1.Condition {
 // obstacle returns a failure if the current generation cannot roll out without an action of a user.
 func obstacle(r Release, o observation) Verdict {
 	app := o.app
-	ready, stalled := currentCondition(app, v1alpha1.ConditionReady), currentCondition(app, v1alpha1.ConditionStalled)
+	ready, stalled := state.CurrentCondition(app, v1alpha1.ConditionReady), state.CurrentCondition(app, v1alpha1.ConditionStalled)
 	isStalled, yields := stalled != nil && stalled.Status == metav1.ConditionTrue, app.Spec.ConflictPolicy == v1alpha1.ConflictYield
 	resolve := []string{"application", "resolve", app.Name}
 	switch {
@@ -205,13 +205,6 @@ func obstacle(r Release, o observation) Verdict {
 		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + stalled.Message, isAboutPods: true}
 	}
 	return Verdict{}
-}
-
-func currentCondition(app *v1alpha1.Application, conditionType string) *metav1.Condition {
-	if c := meta.FindStatusCondition(app.Status.Conditions, conditionType); c != nil && c.ObservedGeneration == app.Generation {
-		return c
-	}
-	return nil
 }
 
 // deadlinePredatesGeneration reports whether the progress deadline had expired when the current generation was written

@@ -18,7 +18,7 @@ import (
 
 // isApplied reports whether the Deployment is known and has the current generation's spec.
 func isApplied(s *state.State) bool {
-	synced := currentCondition(s.App, v1alpha1.ConditionSynced)
+	synced := state.CurrentCondition(s.App, v1alpha1.ConditionSynced)
 	return s.Deployment != nil && synced != nil && synced.Status == metav1.ConditionTrue
 }
 

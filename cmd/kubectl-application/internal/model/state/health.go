@@ -51,12 +51,17 @@ func OfPod(pod *corev1.Pod) podhealth.Finding {
 	return podhealth.Inspect(pod, time.Time{})[0] // the first finding does not depend on the time
 }
 
-// Reachable returns the condition Reachable, or nil if the operator has not reported it for the current spec.
-func Reachable(app *v1alpha1.Application) *metav1.Condition {
-	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReachable); c != nil && c.ObservedGeneration == app.Generation {
+// CurrentCondition returns a condition, or nil if the operator has not reported it for the current spec.
+func CurrentCondition(app *v1alpha1.Application, conditionType string) *metav1.Condition {
+	if c := meta.FindStatusCondition(app.Status.Conditions, conditionType); c != nil && c.ObservedGeneration == app.Generation {
 		return c
 	}
 	return nil
+}
+
+// Reachable returns the condition Reachable, or nil if the operator has not reported it for the current spec.
+func Reachable(app *v1alpha1.Application) *metav1.Condition {
+	return CurrentCondition(app, v1alpha1.ConditionReachable)
 }
 
 // OfSynced returns the reason of the condition Synced for display. The text also says if the condition is missing or

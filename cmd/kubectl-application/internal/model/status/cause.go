@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -51,18 +50,10 @@ func (r *Report) mainProblem(s *state.State, sync problem) problem {
 	return main
 }
 
-// currentCondition returns a condition if the operator has reported it for the current spec, and otherwise nil.
-func currentCondition(app *v1alpha1.Application, conditionType string) *metav1.Condition {
-	if c := meta.FindStatusCondition(app.Status.Conditions, conditionType); c != nil && c.ObservedGeneration == app.Generation {
-		return c
-	}
-	return nil
-}
-
 // syncProblem explains why an Application is paused or not in sync. Every release passes through a moment in which the
 // operator has yet to act, so that alone is not a failure.
 func (r *Report) syncProblem(s *state.State) problem {
-	synced := currentCondition(s.App, v1alpha1.ConditionSynced)
+	synced := state.CurrentCondition(s.App, v1alpha1.ConditionSynced)
 	switch {
 	case !s.App.DeletionTimestamp.IsZero():
 		return problem{state.Terminating, state.Notice, cmp.Or(r.Message, "The Application is being deleted")}
@@ -126,7 +117,7 @@ func (r *Report) podProblem(s *state.State) problem {
 		}
 		return problem{cause, r.ratePodCause(cause), Describe(first)}
 	}
-	ready := currentCondition(s.App, v1alpha1.ConditionReady)
+	ready := state.CurrentCondition(s.App, v1alpha1.ConditionReady)
 	if ready == nil || ready.Status == metav1.ConditionTrue || r.allUp(s) {
 		return problem{}
 	}
@@ -163,7 +154,7 @@ func podCause(summary string) string {
 }
 
 func (r *Report) stalledRollout(s *state.State) problem {
-	switch ready := currentCondition(s.App, v1alpha1.ConditionReady); {
+	switch ready := state.CurrentCondition(s.App, v1alpha1.ConditionReady); {
 	case ready != nil && ready.Reason == v1alpha1.ReasonReplicaFailure && !r.allUp(s):
 		return problem{ready.Reason, state.Failing, ready.Message}
 	case r.Rollout == state.Stuck:

@@ -101,7 +101,7 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 			}
 		}
 	}
-	if ready := currentCondition(s.App, v1alpha1.ConditionReady); r.InSync && !r.allUp(s) && ready != nil && ready.Status != metav1.ConditionTrue {
+	if ready := state.CurrentCondition(s.App, v1alpha1.ConditionReady); r.InSync && !r.allUp(s) && ready != nil && ready.Status != metav1.ConditionTrue {
 		r.Waiting = withLiveProgress(ready.Message, s.Deployment)
 	}
 	r.Pods, r.Events = podProblems(s), eventsOf(s)
@@ -183,10 +183,9 @@ func (r *Report) Images() string {
 // do so only if the operator reports Stalled: a whole container conflicts, or a field was yielded to a manager that
 // will never release it.
 func conflictsBlockSync(app *v1alpha1.Application) bool {
-	stalled := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionStalled)
+	stalled := state.CurrentCondition(app, v1alpha1.ConditionStalled)
 	reasons := []string{v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldConflict, v1alpha1.ReasonOwnershipLost}
-	return app.Spec.ConflictPolicy != v1alpha1.ConflictYield ||
-		stalled != nil && stalled.ObservedGeneration == app.Generation && slices.Contains(reasons, stalled.Reason)
+	return app.Spec.ConflictPolicy != v1alpha1.ConflictYield || stalled != nil && slices.Contains(reasons, stalled.Reason)
 }
 
 // isBehind reports whether a desired child is missing or still needs an apply. It checks the live object, because the
