@@ -3,6 +3,7 @@ package podhealth
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -26,6 +27,10 @@ type Rollout struct {
 	Step string
 	// Replaced is set if all desired pods exist, and no pod has an old template. Complete is set if they are also available.
 	Replaced, Complete bool
+
+	// CompletedAt is when the Deployment controller last recorded a complete rollout, or the zero time if its conditions
+	// have no such record. The record stays when pods fail later or their number changes.
+	CompletedAt time.Time
 }
 
 // PhraseUnobserved is the Step of a Deployment whose status is about an earlier generation.
@@ -44,6 +49,9 @@ const (
 // `kubectl rollout status` would succeed.
 func RolloutOf(d *appsv1.Deployment) Rollout {
 	r := Rollout{Reason: v1alpha1.ReasonProgressing, Step: PhraseUnobserved}
+	if c := progressing(d, "NewReplicaSetAvailable"); c != nil {
+		r.CompletedAt = c.LastUpdateTime.Time
+	}
 	rejectedReplicaSet := progressing(d, "ReplicaSetCreateError")
 	if d.Status.ObservedGeneration < d.Generation {
 		// The Deployment controller observes a generation only after it has created its ReplicaSet. The rest of the

@@ -12,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -75,14 +76,22 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 		h.revisions = slices.DeleteFunc(slices.Clone(h.revisions), isForeign)
 	}
 	isKnown := slices.ContainsFunc(h.revisions, func(r v1alpha1.Revision) bool { return r.Number == number })
-	if number <= 0 || isKnown || deployment.Status.AvailableReplicas == 0 || !progress(deployment).isTrue() {
+	current := podhealth.RolloutOf(deployment)
+	if number <= 0 || isKnown || deployment.Status.AvailableReplicas == 0 || current.Reason != v1alpha1.ReasonRolledOut {
 		return
+	}
+	at := current.CompletedAt
+	if at.IsZero() {
+		at = now
+	}
+	if created := deployment.CreationTimestamp.Time; at.Before(created) { // the clocks of the control plane may differ
+		at = created
 	}
 	h.revisions = append(slices.Clone(h.revisions[max(len(h.revisions)-maxRevisions+1, 0):]), v1alpha1.Revision{
 		Number:     number,
 		Generation: h.applied,
 		Image:      printable.Line(mainImage(app, deployment), maxImage),
-		Time:       completionTime(deployment, now),
+		Time:       metav1.NewTime(at).Rfc3339Copy(),
 	})
 }
 
@@ -93,17 +102,4 @@ func mainImage(app *v1alpha1.Application, deployment *appsv1.Deployment) string 
 		return ""
 	}
 	return containers[max(slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() }), 0)].Image
-}
-
-// completionTime returns when the rollout of a Deployment finished, or now if the Deployment does not say. It is never
-// before the creation of the Deployment, even if the clocks of the control plane differ.
-func completionTime(deployment *appsv1.Deployment, now time.Time) metav1.Time {
-	at := metav1.NewTime(now)
-	if c := deploymentCondition(deployment, appsv1.DeploymentProgressing); c != nil && c.Reason == "NewReplicaSetAvailable" && !c.LastUpdateTime.IsZero() {
-		at = c.LastUpdateTime
-	}
-	if at.Before(&deployment.CreationTimestamp) {
-		at = deployment.CreationTimestamp
-	}
-	return at.Rfc3339Copy()
 }

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -101,7 +102,7 @@ func (t *Tracker) checkAge(s *state.State, current *appsv1.ReplicaSet) (hasRolle
 	}
 
 	// An older CRD or operator keeps no history, and the latest rollout may not be recorded yet.
-	written, completed := specTime(t.first.App), completionTime(s.Deployment)
+	written, completed := specTime(t.first.App), podhealth.RolloutOf(s.Deployment).CompletedAt
 	isCreatedForSpec := !written.IsZero() && !current.CreationTimestamp.Time.Before(written)
 	hasOldPods := slices.ContainsFunc(s.ReplicaSets, func(rs appsv1.ReplicaSet) bool { return rs.UID != current.UID && rs.Status.Replicas > 0 })
 	switch hasNoPods := current.Status.AvailableReplicas == 0; {
@@ -123,17 +124,6 @@ func specTime(app *v1alpha1.Application) (latest time.Time) {
 		}
 	}
 	return latest
-}
-
-// completionTime returns when the last rollout of a Deployment finished, or the zero time if it has not. The Deployment
-// controller keeps this condition when pods fail later or the count changes.
-func completionTime(d *appsv1.Deployment) time.Time {
-	for _, c := range d.Status.Conditions {
-		if c.Type == appsv1.DeploymentProgressing && c.Reason == "NewReplicaSetAvailable" {
-			return c.LastUpdateTime.Time
-		}
-	}
-	return time.Time{}
 }
 
 // isStartedButUnready reports whether a pod has a container that has run, and is not ready.
