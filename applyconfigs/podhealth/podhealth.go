@@ -63,7 +63,7 @@ func Inspect(pod *corev1.Pod, now time.Time) []Finding {
 	}
 	reason := cmp.Or(pod.Status.Reason, string(pod.Status.Phase), string(corev1.PodPending))
 	phase := Finding{Reason: reason, Message: pod.Status.Message, Failing: !isNormal(reason)}
-	hasEnded := pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
+	hasEnded := HasEnded(pod)
 	if hasEnded && pod.Status.Reason != "" { // the exits of its containers are only the consequence
 		phase.rank, phase.Summary = explainEnd(pod, now)
 		return []Finding{phase}
@@ -87,6 +87,11 @@ func Inspect(pod *corev1.Pod, now time.Time) []Finding {
 		}
 	}
 	return append(named, unnamed...)
+}
+
+// HasEnded reports whether a pod is in a terminal phase. Its ReplicaSet replaces such a pod.
+func HasEnded(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
 
 // isNormal reports whether a reason is part of a normal start or run. An unknown one counts as a failure.

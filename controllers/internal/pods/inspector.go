@@ -133,7 +133,7 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 			return found, err
 		}
 		found, options.Continue = worse(found, diagnose(page.Items, now)), page.Continue
-		active := slices.DeleteFunc(slices.Clone(page.Items), hasEnded)
+		active := slices.DeleteFunc(slices.Clone(page.Items), func(pod corev1.Pod) bool { return podhealth.HasEnded(&pod) })
 		if page.Continue == "" || diagnose(active, now).Failing {
 			break
 		}
@@ -147,10 +147,6 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 var notEnded = fields.AndSelectors(
 	fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
 	fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)))
-
-func hasEnded(pod corev1.Pod) bool {
-	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
-}
 
 // newReplicaSet matches the template hash in the name of a ReplicaSet, as the Deployment controller quotes it in the condition Progressing.
 var newReplicaSet = regexp.MustCompile(`[Rr]eplica ?[Ss]et "[a-z0-9.-]+-([a-z0-9]{1,10})"`)

@@ -48,7 +48,7 @@ func newPods(s *state.State) (pods []*corev1.Pod) {
 
 // isActive reports whether a pod counts as a replica: it has not ended, and is not being deleted.
 func isActive(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil && !state.HasEnded(pod)
+	return pod.DeletionTimestamp == nil && !podhealth.HasEnded(pod)
 }
 
 // IsAvailableAtStart reports whether the pods of the current generation count as available as soon as their main

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -89,7 +90,7 @@ func unready(pods []corev1.Pod) string {
 		isReady := slices.ContainsFunc(pods[i].Status.Conditions, func(c corev1.PodCondition) bool {
 			return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 		})
-		if pods[i].DeletionTimestamp == nil && !state.HasEnded(&pods[i]) && !isReady {
+		if pods[i].DeletionTimestamp == nil && !podhealth.HasEnded(&pods[i]) && !isReady {
 			return pods[i].Name
 		}
 	}
