@@ -1,0 +1,91 @@
+package status
+
+import (
+	"cmp"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+// The messages in this file are those of released operators, which users run with today's plugin. Add to them when a
+// release words a message differently, and never edit them.
+
+// releasedDiagnoses maps each diagnosis to its cause, under the first release that wrote it. 2a943c5 and 0c0e5e89 wrote none.
+var releasedDiagnoses = map[string]map[string]string{
+	"571a6ade": {
+		"no node can run them (Unschedulable). Check their resource requests, node selector and tolerations":                             "Unschedulable",
+		"container app cannot pull its image (ImagePullBackOff). Check the name and tag of the image, and the pull secrets":              "ImagePullBackOff",
+		"container app cannot pull its image (InvalidImageName). Check the name of the image, and imagePullPolicy":                       "InvalidImageName",
+		"container app cannot pull its image (ErrImageNeverPull). Check the name of the image, and imagePullPolicy":                      "ErrImageNeverPull",
+		"container app needs ConfigMap settings, which does not exist (CreateContainerConfigError). Create it, or correct the reference": "CreateContainerConfigError",
+		"container app needs the key TOKEN, which Secret api lacks (CreateContainerConfigError). Add it, or correct the reference":       "CreateContainerConfigError",
+		"container app cannot be configured (CreateContainerConfigError). kubectl application status shows the details":                  "CreateContainerConfigError",
+		"container app runs out of memory (OOMKilled). Raise its memory limit":                                                           "OOMKilled",
+		"container app keeps exiting with exit code 3 (CrashLoopBackOff). Read its log with kubectl logs --previous":                     "CrashLoopBackOff",
+		"container app is still being created (ContainerCreating). kubectl application status shows the Event with the cause":            "ContainerCreating",
+		"container app cannot start (CreateContainerError). kubectl application status shows the details":                                "CreateContainerError",
+		"container app runs, but fails its readiness or startup probe. Check the probe and the container's log":                          "ProbeFailing",
+	},
+	"8ca0c967": {
+		"container app cannot start (StartError). Check that its command exists in the image and is executable, and check its volume mounts": "StartError",
+		"container app may run as root, which runAsNonRoot forbids (CreateContainerConfigError). Set runAsUser to a user ID other than 0":    "CreateContainerConfigError",
+		"container app has stopped and waits for its restart. Check the node if that lasts":                                                  "PodsUnavailable",
+		"container init is an init container that has not finished (PodInitializing). Check its log":                                         "PodInitializing",
+		"readiness gate example.com/lb has not passed (ReadinessGatesNotReady). Check the controller that sets this pod condition":           "ReadinessGatesNotReady",
+		"a pod was evicted from its node (Evicted). Check its requests and limits for memory and ephemeral storage, and the node":            "Evicted",
+		"a pod was rejected or stopped by its node (OutOfcpu). Check the node":                                                               "OutOfcpu",
+
+		"container app keeps exiting with exit code 137 (CrashLoopBackOff). " +
+			"Its liveness probe or startup probe may be stopping it: check both, and the time that they allow": "CrashLoopBackOff",
+		"container app keeps exiting with exit code 0 (CrashLoopBackOff). " +
+			"Its liveness probe may be stopping it: check the probe, and add a startup probe if the container starts slowly": "CrashLoopBackOff",
+		"container app keeps exiting with exit code 143 (CrashLoopBackOff). " +
+			"Its startup probe may be stopping it: check the probe, and the time that it allows": "CrashLoopBackOff",
+	},
+}
+
+// reportOnMessage returns the report on a rollout whose pods were not read, as in a list.
+func reportOnMessage(reason, message string) *Report {
+	return New(shell.Target{}, statustest.State(func(s *state.State) {
+		s.Deployment = fixture.Deployment(fixture.Counts(4, 1, 3))
+		withCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, reason, message)(s)
+	}), nil)
+}
+
+func TestCauseIsDerivedFromDiagnosesOfReleasedOperators(t *testing.T) {
+	for release, causes := range releasedDiagnoses {
+		for diagnosis, want := range causes {
+			for _, c := range []struct{ reason, before, after string }{
+				{v1alpha1.ReasonProgressing, "", ". Deployment web waits for its pods to become available"},
+				{v1alpha1.ReasonProgressDeadlineExceeded, "", ". Deployment web made no progress within its deadline: look at its pods, then correct the spec"},
+				{v1alpha1.ReasonPaused, "Deployment web differs from the spec and is left as it is, since spec.paused is true: set it to false to apply the spec. ", ""},
+			} {
+				message := c.before + "Pods are unavailable: " + diagnosis + c.after
+				if got := reportOnMessage(c.reason, message).Cause; got != want {
+					t.Errorf("%s wrote %q: got the cause %q, want %q", release, message, got, want)
+				}
+			}
+		}
+	}
+}
+
+func TestMessagesOfReleasedOperatorsWithoutDiagnosisBlameNoPod(t *testing.T) {
+	for _, c := range []struct{ since, reason, message, cause, waiting string }{
+		{"2a943c5", "Progressing", "Deployment web has been changed and waits for the Deployment controller", "RollingOut", "Deployment web is rolling out"},
+		{"2a943c5", "Progressing", "Deployment web has yet to create pods of the new template", "RollingOut", ""},
+		{"2a943c5", "Progressing", "Deployment web has yet to remove pods of an old template", "RollingOut", ""},
+		{"2a943c5", "Progressing", "Deployment web waits for its pods to become available", "RollingOut", ""},
+		{"2a943c5", "ReplicaFailure", "Deployment web cannot create its pods: status.deploymentStatus.conditions says why", "ReplicaFailure", ""},
+		{"0c0e5e89", "ReplicaFailure", "Deployment web cannot create its pods: exceeded quota: few, requested: pods=1, limited: pods=0", "ReplicaFailure", ""},
+	} {
+		if r := reportOnMessage(c.reason, c.message); r.Cause != c.cause || r.Waiting != cmp.Or(c.waiting, c.message) {
+			t.Errorf("%s wrote %q: got the cause %q and the message %q", c.since, c.message, r.Cause, r.Waiting)
+		}
+	}
+}
