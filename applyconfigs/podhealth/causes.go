@@ -46,7 +46,7 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 	case waiting != "":
 		set(cannotStart, "cannot start (%s). kubectl application status shows the details", printable.Line(waiting, maxName))
 	case isRunning && !c.runsOnce:
-		set(unready, "runs, but fails its readiness or startup probe. Check the probe and the container's log")
+		set(unready, "runs, but %s. Check the probe and the container's log", phraseProbeFails)
 	case isRunning && c.hasQueue:
 		set(starting, "is an init container that has not finished (PodInitializing). Check its log")
 	}

@@ -25,6 +25,7 @@ type Finding struct {
 
 	// Summary says why the pod is unavailable, and suggests a check. It is escaped, and is the same in all phases of one
 	// failure, including those in which a crashing container is briefly ready. It is empty if the finding explains no problem.
+	// Its first sentence states the cause in the form that ParseSummary reads.
 	Summary string
 
 	rank rank

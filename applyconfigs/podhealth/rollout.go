@@ -33,16 +33,12 @@ type Rollout struct {
 	CompletedAt time.Time
 }
 
-// PhraseUnobserved is the Step of a Deployment whose status is about an earlier generation.
-const PhraseUnobserved = "has been changed and waits for the Deployment controller"
-
 const (
-	stepCreating     = "has yet to create pods of the new template"
-	stepUnavailable  = "waits for its pods to become available"
-	stepRemoving     = "has yet to remove pods of an old template"
-	stepScalingDown  = "is scaling down"
-	stepScaledToZero = "is scaled to zero"
-	stepRolledOut    = "has rolled out"
+	stepCreating    = "has yet to create pods of the new template"
+	stepUnavailable = "waits for its pods to become available"
+	stepRemoving    = "has yet to remove pods of an old template"
+	stepScalingDown = "is scaling down"
+	stepRolledOut   = "has rolled out"
 )
 
 // RolloutOf judges the rollout of a Deployment from its spec and status. The reason RolledOut implies that
@@ -66,7 +62,7 @@ func RolloutOf(d *appsv1.Deployment) Rollout {
 	hasOldPods := status.Replicas > status.UpdatedReplicas
 	r.Step = stepOf(status, replicas)
 	r.Replaced = status.UpdatedReplicas >= replicas && !hasOldPods
-	r.Complete = r.Step == stepRolledOut || r.Step == stepScaledToZero
+	r.Complete = r.Step == stepRolledOut || r.Step == PhraseScaledToZero
 	r.Paused = d.Spec.Paused && replicas > 0 && (hasOldPods || status.UpdatedReplicas == 0)
 
 	switch rejection := cmp.Or(rejectedReplicaSet, rejectedPods(d)); {
@@ -93,7 +89,7 @@ func stepOf(status *appsv1.DeploymentStatus, replicas int32) string {
 	case status.AvailableReplicas < status.UpdatedReplicas:
 		step = stepUnavailable
 	case replicas == 0:
-		return stepScaledToZero
+		return PhraseScaledToZero
 	default:
 		return stepRolledOut
 	}

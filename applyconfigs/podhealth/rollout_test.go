@@ -26,7 +26,7 @@ func TestRolloutIsJudgedFromCountsAndConditions(t *testing.T) {
 		want string
 	}{
 		"all pods are available":                    {nil, stepRolledOut, "RolledOut replaced complete"},
-		"no pod is desired":                         {changes{replicas(0), counts(0, 0, 0)}, stepScaledToZero, "RolledOut replaced complete"},
+		"no pod is desired":                         {changes{replicas(0), counts(0, 0, 0)}, PhraseScaledToZero, "RolledOut replaced complete"},
 		"the generation is not observed":            {changes{unobserved}, PhraseUnobserved, "Progressing"},
 		"no new pod exists":                         {changes{counts(3, 0, 2), unavailable}, stepCreating, "Progressing"},
 		"the first new pod is unavailable":          {changes{counts(4, 1, 3), unavailable}, stepUnavailable, "Progressing"},

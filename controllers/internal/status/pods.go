@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
@@ -14,9 +15,9 @@ func AddPodFailure(status *v1alpha1.ApplicationStatus, cause string) {
 	if cause == "" || ready.Status == trueStatus {
 		return
 	}
-	message := sentences("Pods are unavailable: "+cause, ready.Message)
+	message := sentences(podhealth.PhrasePodsUnavailable+cause, ready.Message)
 	if !meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionSynced) { // a blocked update comes first, since it may be the fix
-		message = sentences(ready.Message, "Pods are unavailable: "+cause)
+		message = sentences(ready.Message, podhealth.PhrasePodsUnavailable+cause)
 	}
 	message = printable.Line(message, maxMessage)
 	if stalled := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionStalled); stalled != nil &&

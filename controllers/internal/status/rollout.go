@@ -89,7 +89,7 @@ func progress(deployment *appsv1.Deployment) state {
 		}
 		text = "made no progress within its deadline: " + why
 	}
-	s.message = fmt.Sprintf("Deployment %s %s", deployment.Name, text)
+	s.message = podhealth.Sentence(deployment.Name, text)
 	return s
 }
 

@@ -239,7 +239,7 @@ func isScaledToZero(o observation) bool {
 	}
 	// The counts in the status may be ten seconds old, unlike the message.
 	return ptr.Deref(o.app.Status.DeploymentStatus, appsv1.DeploymentStatus{}).Replicas == 0 ||
-		strings.Contains(o.app.Status.Message, "Deployment "+o.app.Name+" is scaled to zero")
+		strings.Contains(o.app.Status.Message, podhealth.Sentence(o.app.Name, podhealth.PhraseScaledToZero))
 }
 
 // resume returns the kubectl arguments that unpause a Deployment. If spec.deployment sets the pause, they edit the

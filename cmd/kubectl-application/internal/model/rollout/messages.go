@@ -56,14 +56,14 @@ func progress(d *appsv1.Deployment) string {
 	if r.Complete {
 		return "waiting for the operator to update the status" + counts(d)
 	}
-	return fmt.Sprintf("Deployment %s %s%s", d.Name, r.Step, counts(d))
+	return podhealth.Sentence(d.Name, r.Step) + counts(d)
 }
 
 // diagnoses returns the sentences of the operator's message other than the one about the Deployment's progress. They
 // explain why pods are unavailable.
 func diagnoses(message, name string) []string {
 	return slices.DeleteFunc(strings.Split(message, ". "), func(sentence string) bool {
-		return strings.HasPrefix(sentence, "Deployment "+name+" ")
+		return strings.HasPrefix(sentence, podhealth.Sentence(name, ""))
 	})
 }
 

@@ -3,7 +3,6 @@ package status
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -121,7 +120,7 @@ func (r *Report) podProblem(s *state.State) problem {
 	if ready == nil || ready.Status == metav1.ConditionTrue || r.allUp(s) {
 		return problem{}
 	}
-	_, summary, isDiagnosed := strings.Cut(ready.Message, "Pods are unavailable: ")
+	_, summary, isDiagnosed := strings.Cut(ready.Message, podhealth.PhrasePodsUnavailable)
 	if !isDiagnosed {
 		return problem{}
 	}
@@ -138,16 +137,12 @@ func (r *Report) ratePodCause(cause string) state.Severity {
 	return state.Failing
 }
 
-// podReason matches Kubernetes' name for a pod's state in a summary of package podhealth, as in "(OOMKilled)".
-var podReason = regexp.MustCompile(`\(([A-Z][A-Za-z]+)[,)]`)
-
-// podCause reduces a summary of package podhealth to one word. Only its first sentence states the cause.
+// podCause reduces a summary of package podhealth to one word.
 func podCause(summary string) string {
-	summary, _, _ = strings.Cut(summary, ". ")
-	switch match := podReason.FindStringSubmatch(summary); {
-	case match != nil:
-		return match[1]
-	case strings.Contains(summary, " probe"):
+	switch reason, isProbe := podhealth.ParseSummary(summary); {
+	case reason != "":
+		return reason
+	case isProbe:
 		return causeProbeFailing
 	}
 	return causePodsUnavailable

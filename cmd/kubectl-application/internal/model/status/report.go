@@ -15,6 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
@@ -122,7 +123,7 @@ func withLiveProgress(message string, deployment *appsv1.Deployment) string {
 	if deployment == nil || deployment.Status.ObservedGeneration < deployment.Generation {
 		return message
 	}
-	return strings.Replace(message, "has been changed and waits for the Deployment controller", "is rolling out", 1)
+	return strings.Replace(message, podhealth.PhraseUnobserved, "is rolling out", 1)
 }
 
 // allUp reports whether the Deployment has all its pods. That overrides the condition Ready, which is stale if the
