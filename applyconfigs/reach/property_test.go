@@ -18,7 +18,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -169,9 +169,9 @@ func (m *model) reconcile() (writes int) {
 	m.serving, m.isBridged = reach.Serving(m.deployment(), m.serving), false
 	children := map[desired.ID]*reach.Child{}
 	for id, intent := range intents {
-		planned, err := plan.For(m.types, intent, m.live(id), v1alpha1.ConflictAbort)
+		planned, err := planner.New(intent, m.live(id), planner.Options{Types: m.types})
 		m.must(err)
-		children[id] = reach.Planned(intent, m.live(id), planned)
+		children[id] = &reach.Child{Live: planned.Live, Desired: intent, Steps: planned.Steps, Difference: planned.Difference, Stuck: planned.Blocked}
 	}
 	for _, id := range []desired.ID{desired.DeploymentID, desired.ServiceID} {
 		verdict, err := reach.Check(id, children)

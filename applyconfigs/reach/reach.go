@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
@@ -211,15 +212,11 @@ func predict[T appsv1.Deployment | corev1.Service](child *Child) (*T, error) {
 	if len(child.Steps) == 0 {
 		return typed[T](child.Live)
 	}
-	last := child.Steps[len(child.Steps)-1]
-	if child.Live == nil {
-		return typed[T](last.Object())
-	}
-	merged, conflicts, err := last.Merge(child.Live)
-	if err != nil || len(conflicts) > 0 {
+	merged, _, err := planner.Merge(child.Live, child.Steps)
+	if merged == nil {
 		return nil, err
 	}
-	return typed[T](merged.Object())
+	return typed[T](merged)
 }
 
 func typed[T appsv1.Deployment | corev1.Service](object ownership.Object) (*T, error) {

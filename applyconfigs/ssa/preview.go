@@ -3,14 +3,15 @@ package ssa
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/internal/takeover"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
@@ -20,7 +21,7 @@ import (
 //nolint:forbidigo // the patch is a dry run
 func (a *Applier) preview(ctx context.Context, plan *Plan, o Options) (Result, error) {
 	failed := Result{Object: plan.Live, Conflicts: plan.Conflicts}
-	merged, err := a.mergeLocally(plan, o)
+	merged, err := mergeLocally(plan, o)
 	if err != nil {
 		return failed, fmt.Errorf("predicting the apply after the migration: %w", err)
 	}
@@ -42,35 +43,18 @@ func (a *Applier) preview(ctx context.Context, plan *Plan, o Options) (Result, e
 	return Result{Action: Configured, Object: response, Conflicts: plan.Conflicts, Remaining: ownership.UpToDate()}, nil
 }
 
-// mergeLocally returns the object that the steps of a plan produce. The steps before the Target change only ownership.
-func (a *Applier) mergeLocally(plan *Plan, o Options) (*unstructured.Unstructured, error) {
-	live, target := plan.Live.DeepCopyObject().(client.Object), plan.Target
-	rewrite, err := ownership.NewRewrite(live)
-	if err != nil {
-		return nil, err
-	}
-	for _, step := range plan.Steps {
-		if step != target {
-			rewrite.Drop(managedfields.Recorded(live).AllFields(), func(m managedfields.Manager) bool { return m == step.Manager() })
-			rewrite.Add(step.Fields(), step.Manager(), step.GroupVersionKind().GroupVersion().String(), metav1.Now())
-		}
-	}
-	entries, err := rewrite.Entries()
-	if err != nil {
-		return nil, err
-	}
-	live.SetManagedFields(entries)
+// mergeLocally returns the object that the steps of a plan produce, with the preserved fields at their live values.
+func mergeLocally(plan *Plan, o Options) (_ *unstructured.Unstructured, err error) {
+	target := plan.Target
 	if o.Preserve != nil {
-		if target, err = target.WithLive(live, o.Preserve); err != nil {
+		if target, err = target.WithLive(plan.Live, o.Preserve); err != nil {
 			return nil, err
 		}
 	}
-	merged, conflicts, err := target.Merge(live)
-	switch {
-	case err != nil:
-		return nil, err
-	case len(conflicts) > 0:
-		return nil, fmt.Errorf("unexpected conflict on %s", conflicts[0])
+	earlier := slices.DeleteFunc(slices.Clone(plan.Steps), func(step *ownership.Intent) bool { return step == plan.Target })
+	merged, conflicts, err := planner.Merge(plan.Live, append(earlier, target))
+	if len(conflicts) > 0 {
+		err = fmt.Errorf("unexpected conflict on %s", conflicts[0])
 	}
-	return merged.Object(), nil
+	return merged, err
 }

@@ -1,4 +1,4 @@
-package operatorapply
+package planner_test
 
 import (
 	"strings"
@@ -7,19 +7,21 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/applyconfigurations"
+	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// The combined step produces the same spec as applying the plan's steps one by one. The plans have several steps
-// because the operator must first claim an incompatible field, or hand the replica count over.
-func TestSingleDryRunWriteProducesSameSpecAsApplyingEachPlanStep(t *testing.T) {
+// The plans have several steps because the operator must first claim an incompatible field, or hand the replica count over.
+func TestLocalMergeProducesSameSpecAsApplyingEachStep(t *testing.T) {
+	schemas := applyconfigurations.NewTypeConverter(scheme.Scheme)
 	const (
 		identity  = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "
 		container = "template: {spec: {containers: [{name: app, %}]}}}}"
@@ -55,11 +57,14 @@ func TestSingleDryRunWriteProducesSameSpecAsApplyingEachPlanStep(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			schemas := appobject.TypesOf(appobject.Deployment)
-			server := fieldserver.New(schemas, appobject.Deployment.GroupVersionKind())
-			if err := server.ForceApply("somebody", tc.live); err != nil {
-				t.Fatal(err)
+			check := func(err error) {
+				t.Helper()
+				if err != nil {
+					t.Fatal(err)
+				}
 			}
+			server := fieldserver.New(schemas, desired.DeploymentKind.GroupVersionKind)
+			check(server.ForceApply("somebody", tc.live))
 			entry := func(manager, fields string) metav1.ManagedFieldsEntry {
 				return metav1.ManagedFieldsEntry{
 					Manager: manager, Operation: "Apply", APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
@@ -69,78 +74,33 @@ func TestSingleDryRunWriteProducesSameSpecAsApplyingEachPlanStep(t *testing.T) {
 			if tc.handedOver != "" {
 				entries = append(entries, entry(v1alpha1.FieldManagerHandover, tc.handedOver))
 			}
-			if err := server.Rewrite(entries); err != nil {
-				t.Fatal(err)
+			check(server.Rewrite(entries))
+			before, err := server.Live()
+			check(err)
+			config := &unstructured.Unstructured{}
+			check(yaml.Unmarshal([]byte(tc.desired), config))
+			wanted, err := ownership.NewIntent(schemas, record.Operator, config)
+			check(err)
+			planned, err := planner.New(wanted, before, planner.Options{Types: schemas})
+			if check(err); len(planned.Steps) != tc.steps {
+				t.Fatalf("the plan has %d steps, want %d", len(planned.Steps), tc.steps)
 			}
-			before := live(t, server)
-			intent, err := ownership.NewIntent(schemas, operator, object(t, tc.desired))
-			if err != nil {
-				t.Fatal(err)
+
+			merged, conflicts, err := planner.Merge(before, planned.Steps)
+			if check(err); len(conflicts) > 0 {
+				t.Fatalf("conflicts: %v", conflicts)
 			}
-			plan, err := plan.For(schemas, intent, before, v1alpha1.ConflictAbort)
-			if err != nil || len(plan.Steps) != tc.steps {
-				t.Fatalf("the plan is %+v, %v", plan, err)
+			for _, step := range planned.Steps {
+				check(server.ApplyObject(step.Manager().Name, step.Object()))
 			}
-			combined, err := combineSteps(plan, &children.Child{App: &v1alpha1.Application{}, Object: appobject.Deployment, Live: before, Intent: intent})
-			if err != nil {
-				t.Fatal(err)
+			after, err := server.Live()
+			check(err)
+			if diff := cmp.Diff(after.Object["spec"], merged.Object["spec"]); diff != "" {
+				t.Errorf("spec (-applied +merged):\n%s", diff)
 			}
-			for _, step := range plan.Steps {
-				if err := server.ApplyObject(step.Manager().Name, step.Object()); err != nil {
-					t.Fatal(err)
-				}
-			}
-			after := live(t, server)
-			if diff := cmp.Diff(specOf(after), specOf(combined.net)); diff != "" {
-				t.Errorf("the net effect differs from that of all steps (-steps +net):\n%s", diff)
-			}
-			if cmp.Equal(specOf(before), specOf(after)) && !strings.Contains(name, "handed over") {
+			if cmp.Equal(before.Object["spec"], after.Object["spec"]) && !strings.Contains(name, "handed over") {
 				t.Error("nothing has changed")
 			}
 		})
 	}
-}
-
-func specOf(object *unstructured.Unstructured) any { return object.Object["spec"] }
-
-func object(t *testing.T, text string) *unstructured.Unstructured {
-	t.Helper()
-	encoded, err := yaml.YAMLToJSON([]byte(text))
-	object := &unstructured.Unstructured{}
-	if err == nil {
-		err = object.UnmarshalJSON(encoded)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return object
-}
-
-func apply(t *testing.T, server *fieldserver.Server, object appobject.ID, app *v1alpha1.Application) {
-	t.Helper()
-	intent, err := children.DesiredIntent(app, object)
-	if err == nil {
-		err = server.ApplyObject(v1alpha1.FieldManager, intent.Object())
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-func live(t *testing.T, server *fieldserver.Server) *unstructured.Unstructured {
-	t.Helper()
-	object, err := server.Live()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return object
-}
-
-func application(t *testing.T, spec string) *v1alpha1.Application {
-	t.Helper()
-	app := &v1alpha1.Application{}
-	if err := yaml.Unmarshal([]byte("{metadata: {name: web, namespace: shop, uid: u-1}, spec: "+spec+"}"), app); err != nil {
-		t.Fatal(err)
-	}
-	return app
 }
