@@ -10,6 +10,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -61,7 +63,7 @@ func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 }
 
 // Of returns the verdict on a live object. Its metadata is enough if the object has a controller. Otherwise a
-// Deployment must be passed as an *appsv1.Deployment, so that its selector and containers are checked.
+// Deployment must be passed whole, typed or unstructured, so that its selector and containers are checked.
 func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	owner, control := metav1.GetControllerOf(live), takeover.ControlOf(live, app)
 	rename := "give the Application another name"
@@ -108,7 +110,11 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 		return fmt.Sprintf("it is already controlled by %s %s", owner.Kind, owner.Name)
 	}
 	deployment, isDeployment := live.(*appsv1.Deployment)
-	if !isDeployment {
+	if content, isUnstructured := live.(*unstructured.Unstructured); isUnstructured && content.GroupVersionKind() == desired.DeploymentKind.GroupVersionKind {
+		deployment = &appsv1.Deployment{}
+		// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, deployment)
+	} else if !isDeployment {
 		return ""
 	}
 	liveSelector, appSelector := deployment.Spec.Selector, app.Selector()

@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -15,19 +13,13 @@ import (
 // the case if another child looks restored and has no consent yet. A new Deployment would adopt the restored ReplicaSet,
 // and scale it to its own count.
 func (s set) awaitsRestore(c *Child) bool {
-	if c.Row.ID != desired.DeploymentID || c.Foreign != nil || c.Existed || reportsDeployment(s.app) {
+	if c.Row.ID != desired.DeploymentID || c.Foreign != nil || c.Existed || ReportedReplicas(s.app) != nil {
 		return false
 	}
 	return slices.ContainsFunc(s.children, func(other Child) bool {
 		return other.Foreign != nil && other.Row.Wanted(s.app) &&
 			adoption.LooksRestored(other.Foreign, s.app) && adoption.Of(other.Foreign, s.app).Decision == adoption.Leave
 	})
-}
-
-// reportsDeployment reports whether the status has the replica count of an earlier Deployment.
-func reportsDeployment(app *v1alpha1.Application) bool {
-	reported := app.Status.DeploymentStatus
-	return reported != nil && (reported.Replicas > 0 || meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady))
 }
 
 // checkDeletion returns the reason why a child that the spec no longer asks for has to stay, or "" if it may be deleted.

@@ -1,5 +1,5 @@
-// Package together decides whether one child of an Application has to wait for another. The operator calls it before each
-// write, and the webhook and the kubectl plugin call it with predicted results, so all three reach the same verdict. The
+// Package together plans each child of an Application, and decides whether one child has to wait for another. The
+// operator, the webhook and the kubectl plugin all call [Plan] and then [Check], so they reach the same result. The
 // package is pure.
 package together
 

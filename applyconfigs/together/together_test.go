@@ -14,7 +14,6 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/applyconfigs/together"
@@ -259,11 +258,9 @@ func (p *pass) setUp() {
 			}
 			c.Live = p.live(i)
 		}
-		if intent := after[row.ID]; intent != nil {
-			planned, err := plan.For(types, intent, c.Live, p.app.Spec.ConflictPolicy)
-			p.must(err)
-			c.Child, c.Conflicts = *reach.Planned(intent, c.Live, planned), planned.Conflicts
-		}
+		planned, err := together.Plan(together.Input{App: p.app, Row: row, Types: types, Intent: after[row.ID], Live: c.Live})
+		p.must(err)
+		c = planned.Child()
 		if change := p.known[row.ID]; change != nil {
 			change(&c)
 		}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,10 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -112,7 +108,7 @@ func waitWarnings(app *v1alpha1.Application, children []together.Child) (warning
 	return warnings
 }
 
-// plan plans a cached child as the operator would, and fills in result. It returns the warnings about that child alone,
+// plan plans a cached child, and fills in result. It returns the warnings about that child alone,
 // and the child's input to together.Check, which is nil if the cache has too little information.
 func (w *warner) plan(
 	ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result,
@@ -120,43 +116,29 @@ func (w *warner) plan(
 	if result.Intent == nil || row.IsOptional() { // only the leader caches the optional kinds
 		return nil, nil, nil
 	}
-	live := row.Kind.New()
-	switch err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, live); {
+	in := together.Input{
+		App: app, Row: row, Types: w.childTypes, Intent: result.Intent, Live: row.Kind.New(),
+		LegacyManagers: w.legacyManagers, RetiredScaler: desired.HasRetiredScaler(app),
+	}
+	switch err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, in.Live); {
 	case apierrors.IsNotFound(err):
-		return nil, &together.Child{Row: row, Child: reach.Child{Desired: result.Intent, Steps: []*ownership.Intent{result.Intent}}}, nil
-	case err != nil || oversized.IsStub(live):
+		in.Live = nil
+	case err != nil || oversized.IsStub(in.Live):
 		return nil, nil, err
-	}
-	if err := managedfields.CheckSize(live); err != nil {
-		return admission.Warnings{status.TooLarge(result, err)}, &together.Child{Row: row, Child: reach.Child{ReadFailed: true}}, nil
-	}
-	switch verdict := adoption.Of(live, app); {
-	case verdict.Decision == adoption.Leave:
-		return admission.Warnings{result.Describe() + " " + verdict.Reason},
-			&together.Child{Row: row, Child: reach.Child{Stuck: true}, Foreign: live}, nil
-	case verdict.Decision == adoption.Wait && metav1.IsControlledBy(live, app):
-		return nil, &together.Child{Row: row, Child: reach.Child{Stuck: true, Live: live}}, nil
-	case verdict.Decision == adoption.Wait:
-		return nil, nil, nil
-	}
-	if entries, isClaimed := record.WithoutScalerClaim(result.Intent, live); isClaimed && desired.HasRetiredScaler(app) {
-		live.SetManagedFields(entries)
-	}
-	result.Live = live
-	planned, err := plan.For(w.childTypes, result.Intent, live, app.Spec.ConflictPolicy)
-	if err != nil {
-		return nil, nil, err
-	}
-	// The operator folds the entries of an older operator into its own before it applies, so they cause no conflict.
-	former := record.Former(live, w.legacyManagers)
-	for _, c := range planned.Conflicts {
-		if c.Operation != metav1.ManagedFieldsOperationUpdate || c.Subresource != "" || !former.Has(c.Manager) {
-			result.Conflicts = append(result.Conflicts, c)
+	default:
+		if err := managedfields.CheckSize(in.Live); err != nil {
+			return admission.Warnings{status.TooLarge(result, err)}, &together.Child{Row: row, Child: reach.Child{ReadFailed: true}}, nil
 		}
 	}
-	if len(result.Conflicts) < len(planned.Conflicts) {
-		return status.Warnings(app, result), nil, nil
+	planned, err := together.Plan(in)
+	switch {
+	case err != nil:
+		return nil, nil, err
+	case planned.Verdict.Decision == adoption.Leave:
+		return admission.Warnings{result.Describe() + " " + planned.Verdict.Reason}, new(planned.Child()), nil
+	case planned.Apply == nil || in.Live == nil:
+		return nil, new(planned.Child()), nil
 	}
-	return status.Warnings(app, result),
-		&together.Child{Row: row, Child: *reach.Planned(result.Intent, live, planned), Conflicts: planned.Conflicts}, nil
+	result.Live, result.Conflicts = planned.Apply.Live, planned.Apply.Conflicts
+	return status.Warnings(app, result), new(planned.Child()), nil
 }

@@ -1,10 +1,16 @@
 package child
 
 import (
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -18,26 +24,34 @@ func (s *Set) Plan() {
 }
 
 func (s *Set) plan(c *child) error {
-	wanted, verdict := c.Wanted(s.app), adoption.Verdict{Decision: adoption.Own}
-	if !wanted && c.result.Live == nil {
+	if !c.Wanted(s.app) && c.result.Live == nil {
 		c.result.Outcome = outcome.Unwanted
 		return nil
 	}
-	if c.live != nil {
-		verdict = adoption.Of(c.live, s.app)
-	}
+	// A current memo implies that the Application may still write the object, because its metadata is unchanged.
 	known, current := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
-	if current && known.Exact && verdict.MayTouch() {
+	if current && known.Exact {
+		return s.conclude(c, known)
+	}
+	intents, err := s.want.intents()
+	if err != nil {
+		return err
+	}
+	if current && !s.isRecheckDue(c, known) {
+		c.result.Intent, c.result.Live = intents[c.ID], c.live
 		return s.conclude(c, known)
 	}
 
-	intents, err := s.want.intents()
+	planned, err := s.planFor(c, intents[c.ID], c.live)
 	switch {
-	case err != nil, !wanted:
+	case err != nil, planned.Prune:
 		return err
-	case !verdict.MayTouch():
-		c.result.Outcome, c.result.Message = outcome.NameTaken, c.result.Describe()+" "+verdict.Reason
-		if verdict.Decision == adoption.Wait {
+	case !c.Wanted(s.app): // it is already being deleted
+		c.result.Outcome, c.result.Live = outcome.Unwanted, nil
+		return nil
+	case planned.Apply == nil:
+		c.result.Outcome, c.result.Message = outcome.NameTaken, c.result.Describe()+" "+planned.Verdict.Reason
+		if planned.Verdict.Decision == adoption.Wait {
 			c.result.Outcome = outcome.Terminating
 		}
 		return nil
@@ -49,18 +63,17 @@ func (s *Set) plan(c *child) error {
 			return err
 		}
 	}
-	c.result.Intent, c.result.Live = intents[c.ID], c.live
-	if current && !s.isRecheckDue(c, known) {
-		return s.conclude(c, known)
-	}
-	if c.plan, err = s.Applier.Plan(c.result.Intent, c.live, s.policy()); err != nil {
-		return err
-	}
-	c.result.Conflicts, c.result.Difference = c.plan.Conflicts, c.plan.Difference
-	if c.live == nil {
-		return c.plan.KeepReplicas(s.Applier.Types, s.firstReplicas())
-	}
-	return c.plan.KeepReplicas(s.Applier.Types, s.scalerMinimum())
+	c.plan = planned.Apply
+	c.result.Intent, c.result.Live, c.result.Conflicts, c.result.Difference = intents[c.ID], c.live, c.plan.Conflicts, c.plan.Difference
+	return nil
+}
+
+// planFor calls together.Plan with the settings and the memory of the operator.
+func (s *Set) planFor(c *child, intent *ownership.Intent, live client.Object) (*together.Planned, error) {
+	return together.Plan(together.Input{
+		App: s.app, Row: c.Child, Types: s.Applier.Types, Intent: intent, Live: live,
+		LegacyManagers: s.LegacyManagers, RetiredScaler: slices.ContainsFunc(s.children, s.isRetiredScaler), Replicas: s.mem.replicas,
+	})
 }
 
 func (s *Set) policy() ssa.Policy {

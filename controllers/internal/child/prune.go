@@ -13,9 +13,6 @@ import (
 // prune deletes a controlled child that the spec no longer asks for.
 func (s *Set) prune(ctx context.Context, c *child) error {
 	switch {
-	case !c.live.GetDeletionTimestamp().IsZero():
-		c.result.Live = nil
-		return c.skip(outcome.Unwanted)
 	case s.app.Spec.Paused:
 		return c.skip(outcome.Paused)
 	case c.Scaler != nil: // pin the autoscaler even if its deletion has to wait

@@ -7,7 +7,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -16,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -38,8 +37,8 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 			c.result.Fail(err).ReadFailed = true
 			continue
 		}
-		if live != nil && (c.result.Former || c.IsOptional()) && !c.Wanted(app) && !record.MayBeApplied(live) {
-			live = nil // not a child: a user added the owner reference for garbage collection
+		if live != nil && together.Ignores(app, c.Child, live) {
+			live = nil
 		}
 		set.observe(c, live)
 		if live != nil {
@@ -120,18 +119,8 @@ func (s *Set) observe(c *child, live client.Object) {
 	if deployment, ok := live.(*appsv1.Deployment); ok && controlled {
 		s.mem.replicas, s.mem.serving = deployment.Spec.Replicas, reach.Serving(deployment, s.mem.serving)
 	} else if s.mem.replicas == nil {
-		s.mem.replicas = reportedReplicas(s.app)
+		s.mem.replicas = together.ReportedReplicas(s.app)
 	}
-}
-
-// reportedReplicas returns the replica count in the status, which includes the surge of a rollout, or nil. Unless the Application was Ready,
-// a 0 may only mean that the Deployment had no pods yet.
-func reportedReplicas(app *v1alpha1.Application) *int32 {
-	reported := app.Status.DeploymentStatus
-	if reported == nil || reported.Replicas == 0 && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady) {
-		return nil
-	}
-	return new(reported.Replicas)
 }
 
 // Remaining returns the children of an Application that the cache still has. An oversized child is a stub.

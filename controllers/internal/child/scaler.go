@@ -89,21 +89,3 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	c.mem.pinnedTo = 0
 	return false, nil
 }
-
-// firstReplicas returns the count with which a Deployment is created if the spec sets none.
-func (s *Set) firstReplicas() int32 {
-	if s.mem.replicas != nil {
-		return *s.mem.replicas
-	}
-	return max(s.scalerMinimum(), 1)
-}
-
-// scalerMinimum returns the minimum of the autoscaler that the spec asks for, or 0 if there is none.
-func (s *Set) scalerMinimum() int32 {
-	for _, c := range s.children {
-		if c.Scaler != nil && c.Wanted(s.app) {
-			return c.Scaler.Minimum(s.app)
-		}
-	}
-	return 0
-}

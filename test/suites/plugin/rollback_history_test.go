@@ -1,12 +1,10 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -228,21 +226,6 @@ func templateOfSpec(ctx context.Context) corev1.PodTemplateSpec {
 	return template
 }
 
-// historySeeds returns the seeds 1 to 10, or the range in the variable ROLLBACK_SEEDS, such as 11-100, or the one seed in it.
-func historySeeds() (entries []TableEntry) {
-	text := cmp.Or(os.Getenv("ROLLBACK_SEEDS"), "1-10")
-	from, to, _ := strings.Cut(text, "-")
-	first, firstErr := strconv.ParseUint(from, 10, 32)
-	last, lastErr := strconv.ParseUint(cmp.Or(to, from), 10, 32)
-	if firstErr != nil || lastErr != nil || last < first {
-		panic(fmt.Sprintf("ROLLBACK_SEEDS is %q: it must be a number, or a range such as 11-100", text))
-	}
-	for seed := first; seed <= last; seed++ {
-		entries = append(entries, Entry(fmt.Sprintf("with ROLLBACK_SEEDS=%d", seed), seed))
-	}
-	return entries
-}
-
 var _ = DescribeTable("A rollback restores the last pod template that worked in a random history of releases", withControllers,
 	func(ctx SpecContext, seed uint64) {
 		h := newReleaseHistory(seed)
@@ -264,5 +247,5 @@ var _ = DescribeTable("A rollback restores the last pod template that worked in 
 		h.release(ctx)
 		Expect(theContainer(ctx).Image).To(Equal(h.file.image))
 	},
-	historySeeds(),
+	seedEntries("ROLLBACK_SEEDS", "1-10"),
 )

@@ -17,10 +17,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
@@ -39,6 +37,9 @@ type Child struct {
 	// DryRunApply sends an apply of the operator to the API server as a dry run. If it is nil, no dry runs are sent.
 	DryRunApply func(*unstructured.Unstructured) error
 
+	// unyielded is Intent before its defaults have given way to other managers, or nil if that is unknown. The plan
+	// starts from it, because the operator may take over the fields of those managers first.
+	unyielded *ownership.Intent
 	// values caches a lookup of live values. It is valid while valuesOf equals Live.
 	values   func(fieldpath.Path) (any, bool)
 	valuesOf *unstructured.Unstructured
@@ -46,9 +47,10 @@ type Child struct {
 
 // New builds the intent for one child of an Application. Live is nil if no object has the child's name.
 func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unstructured) (*Child, error) {
-	intent, err := DesiredIntent(app, object)
+	unyielded, err := DesiredIntent(app, object)
+	intent := unyielded
 	if err == nil && intent != nil {
-		intent, err = intent.YieldDefaults(asObject(live))
+		intent, err = intent.YieldDefaults(AsObject(live))
 	}
 	if err != nil {
 		return nil, err
@@ -56,7 +58,7 @@ func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unst
 	if intent == nil && live != nil && object.Row().IsOptional() && !metav1.IsControlledBy(live, app) {
 		live = nil // a user's object that happens to have the child's name
 	}
-	return &Child{Object: object, App: app, Intent: intent, Live: live}, nil
+	return &Child{Object: object, App: app, Intent: intent, Live: live, unyielded: unyielded}, nil
 }
 
 // DesiredIntent returns the operator's intent for a child, or nil if the spec does not ask for that child.
@@ -72,40 +74,6 @@ func DesiredIntent(app *v1alpha1.Application, object appobject.ID) (*ownership.I
 		return nil, fmt.Errorf("the spec of Application %s is invalid, so the operator does not apply it: %w", app.Name, err)
 	}
 	return intents[object.GroupVersionKind().Kind], err
-}
-
-// Plan returns the applies that would bring the child to its desired state, and their conflicts, under the
-// Application's conflict policy.
-func (c *Child) Plan() (*plan.Plan, error) {
-	planned, err := plan.For(appobject.TypesOf(c.Object), c.Intent, asObject(c.WithoutScalerClaim().Live), c.App.Spec.ConflictPolicy)
-	if err != nil || c.Live == nil || len(planned.Steps) == 0 {
-		return planned, err // without an apply, the API server has nothing to reject
-	}
-	for _, row := range desired.Table {
-		if row.Scaler != nil && row.Wanted(c.App) {
-			if err := planned.KeepReplicas(appobject.TypesOf(c.Object), row.Scaler.Minimum(c.App)); err != nil {
-				return nil, err
-			}
-		}
-	}
-	if rejections := c.rejectedConflicts(planned.Steps[len(planned.Steps)-1].Intent, planned.Conflicts); len(rejections) > 0 {
-		planned.Conflicts = mergeConflicts(planned.Conflicts, rejections)
-		if c.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || slices.ContainsFunc(rejections, ownership.Conflict.IsFirm) {
-			planned.Blocked, planned.Steps = true, nil
-		}
-	}
-	return planned, nil
-}
-
-// WithoutScalerClaim returns the child as it is after the operator has dropped the replica claim of the Application's
-// former autoscaler, which the operator does before it applies. Without such a claim it returns c.
-func (c *Child) WithoutScalerClaim() *Child {
-	if c.Live != nil && desired.HasRetiredScaler(c.App) {
-		if entries, isClaimed := record.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
-			return c.WithManagedFields(entries)
-		}
-	}
-	return c
 }
 
 // Observe summarizes the state of the live child. The result is empty if the child does not exist, or its row in
@@ -124,8 +92,8 @@ func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
 func (c *Child) DuringRollout(deployment *appsv1.Deployment) *Child {
 	during := *c
 	if c.Object == appobject.Service {
-		if interim, err := reach.Bridge(appobject.TypesOf(c.Object), c.Intent, asObject(c.Live), deployment, nil); err == nil {
-			during.Intent = interim
+		if interim, err := reach.Bridge(appobject.TypesOf(c.Object), c.Intent, AsObject(c.Live), deployment, nil); err == nil {
+			during.Intent, during.unyielded = interim, nil
 		}
 	}
 	return &during
@@ -168,17 +136,11 @@ func (c *Child) SkipReason() string {
 
 // Verdict decides whether the Application may manage or adopt an object that has the child's name.
 func (c *Child) Verdict(live *unstructured.Unstructured) adoption.Verdict {
-	if c.Object != appobject.Deployment {
-		return adoption.Of(live, c.App)
-	}
-	deployment := &appsv1.Deployment{}
-	// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
-	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, deployment)
-	return adoption.Of(deployment, c.App)
+	return adoption.Of(live, c.App)
 }
 
-// asObject converts a nil pointer to a nil interface value.
-func asObject(live *unstructured.Unstructured) ownership.Object {
+// AsObject converts a nil pointer to a nil interface value.
+func AsObject(live *unstructured.Unstructured) ownership.Object {
 	if live == nil {
 		return nil
 	}

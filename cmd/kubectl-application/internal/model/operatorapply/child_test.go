@@ -6,10 +6,13 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/yaml"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -53,4 +56,33 @@ func TestChildIsReadAgainAfterConcurrentWrite(t *testing.T) {
 			}
 		})
 	}
+}
+
+func apply(t *testing.T, server *fieldserver.Server, object appobject.ID, app *v1alpha1.Application) {
+	t.Helper()
+	intent, err := children.DesiredIntent(app, object)
+	if err == nil {
+		err = server.ApplyObject(v1alpha1.FieldManager, intent.Object())
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func live(t *testing.T, server *fieldserver.Server) *unstructured.Unstructured {
+	t.Helper()
+	object, err := server.Live()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return object
+}
+
+func application(t *testing.T, spec string) *v1alpha1.Application {
+	t.Helper()
+	app := &v1alpha1.Application{}
+	if err := yaml.Unmarshal([]byte("{metadata: {name: web, namespace: shop, uid: u-1}, spec: "+spec+"}"), app); err != nil {
+		t.Fatal(err)
+	}
+	return app
 }

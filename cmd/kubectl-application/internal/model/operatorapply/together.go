@@ -16,7 +16,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -93,7 +92,7 @@ func holdBack(app *v1alpha1.Application, all []candidate) error {
 		case one.err != nil:
 			fail(i)
 		case !states[i].Stuck:
-			states[i].Live, states[i].Steps = asObject(o.After), nil
+			states[i].Live, states[i].Steps = children.AsObject(o.After), nil
 		}
 	}
 	return nil
@@ -101,18 +100,11 @@ func holdBack(app *v1alpha1.Application, all []candidate) error {
 
 // initialState returns the child as the operator knows it before its first write.
 func (c candidate) initialState() together.Child {
-	state, o := together.Child{Row: c.row}, c.outcome
-	switch {
-	case o == nil:
-		state.ReadFailed, state.Invalid = true, errors.Is(c.err, ownership.ErrInvalid) || errors.As(c.err, new(*partial.InvalidError))
-	case o.plan != nil:
-		state.Child, state.Conflicts = *reach.Planned(o.Child.Intent, asObject(o.Before), o.plan), o.plan.Conflicts
-	case metav1.IsControlledBy(o.Before, o.Child.App):
-		state.Live, state.Stuck = o.Before, o.Effect == LeftAlone
-	default:
-		state.Foreign, state.Stuck = o.Before, true
+	if c.outcome != nil {
+		return c.outcome.planned.Child()
 	}
-	return state
+	isInvalid := errors.Is(c.err, ownership.ErrInvalid) || errors.As(c.err, new(*partial.InvalidError))
+	return together.Child{Row: c.row, Child: reach.Child{ReadFailed: true}, Invalid: isInvalid}
 }
 
 // isInvalid reports whether a dry run failed for a reason that only a change of the spec removes. It is false for a
@@ -132,7 +124,8 @@ func (o *Outcome) isInvalid(err error) bool {
 	if o.Before == nil {
 		return true
 	}
-	_, isConflict, _ := plan.ExplainRefusal(o.plan.Steps[len(o.plan.Steps)-1].Intent, o.Before, causes, o.Conflicts)
+	apply := o.planned.Apply
+	_, isConflict, _ := plan.ExplainRefusal(apply.Steps[len(apply.Steps)-1], apply.Live, causes, o.Conflicts)
 	return !isConflict
 }
 
@@ -143,20 +136,20 @@ func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.A
 			continue
 		}
 		live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.Name(stored)})
-		if err == nil && metav1.IsControlledBy(live, stored) && record.MayBeApplied(live) {
-			outcome := &Outcome{Child: &children.Child{Object: object, App: stored, Live: live}, Effect: Deleted, Before: live}
-			former = append(former, candidate{row: object.Row().Former(live.GetName()), outcome: outcome})
-		} else if err != nil && !apierrors.IsNotFound(err) {
+		if apierrors.IsNotFound(err) {
+			continue
+		} else if err != nil {
 			return former, err
+		}
+		row := object.Row().Former(live.GetName())
+		planned, err := together.Plan(together.Input{App: stored, Row: row, Live: live})
+		if err != nil {
+			return former, err
+		}
+		if planned.Prune {
+			outcome := &Outcome{Child: &children.Child{Object: object, App: stored, Live: live}, Effect: Deleted, Before: live, planned: planned}
+			former = append(former, candidate{row: row, outcome: outcome})
 		}
 	}
 	return former, nil
-}
-
-// asObject converts a nil pointer to a nil interface value.
-func asObject(object *unstructured.Unstructured) ownership.Object {
-	if object == nil {
-		return nil
-	}
-	return object
 }

@@ -98,7 +98,7 @@ func repositoryOf(image string) string {
 
 // findMisplacedItems adds a difference for each list whose order the apply cannot restore, because it has items that are not in the spec.
 func (p *Plan) findMisplacedItems() error {
-	next, err := afterApply(p.after)
+	next, err := p.after.Merged()
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -20,7 +19,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -34,7 +32,7 @@ func (p *Plan) checkService() error {
 	if child, err = child.After(p.edited); err != nil {
 		return err
 	}
-	next, err := afterApply(child)
+	next, err := child.Merged()
 	if err != nil {
 		return err
 	}
@@ -115,22 +113,4 @@ func (p *Plan) restoredPods() *corev1.PodTemplateSpec {
 		}
 	}
 	return pods
-}
-
-// afterApply predicts a child after the operator's next apply, without server defaults. Conflicting fields keep their live values.
-func afterApply(child *children.Child) (*unstructured.Unstructured, error) {
-	if child.Live == nil || !metav1.IsControlledBy(child.Live, child.App) {
-		return child.Intent.Object(), nil
-	}
-	merged, conflicts, err := child.Intent.Merge(child.Live)
-	if len(conflicts) > 0 {
-		var rest *ownership.Intent
-		if rest, err = child.Intent.Without(conflicts); err == nil {
-			merged, _, err = rest.Merge(child.Live)
-		}
-	}
-	if merged == nil {
-		return child.Intent.Object(), err
-	}
-	return merged.Object(), nil
 }

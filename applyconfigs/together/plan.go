@@ -1,0 +1,179 @@
+package together
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
+	"mycompany.io/application-operator/applyconfigs/internal/takeover"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+)
+
+// Input is the input of [Plan] for one child.
+type Input struct {
+	App *v1alpha1.Application
+	// Row is the child's row of desired.Table, or the row for its former name.
+	Row *desired.Child
+	// Types has the schema of the child's kind.
+	Types apimanagedfields.TypeConverter
+	// Intent is the desired state. It is nil if the spec does not ask for the child.
+	Intent *ownership.Intent
+	// Live is the object that has the child's name, typed or unstructured, or nil if none exists. It is not modified.
+	Live ownership.Object
+
+	// LegacyManagers are the names in the operator's --legacy-field-managers.
+	LegacyManagers []string
+	// RetiredScaler is set if the Application still has an autoscaler that its spec no longer asks for.
+	RetiredScaler bool
+	// Replicas is the count of the last known Deployment. If it is nil, [ReportedReplicas] is used.
+	Replicas *int32
+	// Resume plans a paused Application as it will be planned once it is resumed.
+	Resume bool
+}
+
+// Planned is the operator's next action for one child.
+type Planned struct {
+	// Verdict says whether the Application may write the live object. It is Own if there is none.
+	Verdict adoption.Verdict
+	// Prune is set if the child is to be deleted.
+	Prune bool
+	// Apply is the plan for package ssa, or nil if the spec does not ask for the child or the verdict forbids a write.
+	// If the operator has yet to take over the claims of other managers, its Live is a copy that shows the result.
+	Apply *planner.Plan
+
+	in Input
+}
+
+// Plan decides whether a child is applied, deleted or left alone, and computes its applies and conflicts. It returns an
+// error if the live object does not fit the schema of its kind.
+func Plan(in Input) (*Planned, error) {
+	if in.Live != nil && Ignores(in.App, in.Row, in.Live) {
+		in.Live = nil
+	}
+	p := &Planned{Verdict: adoption.Verdict{Decision: adoption.Own}, in: in}
+	if in.Live != nil {
+		p.Verdict = adoption.Of(in.Live, in.App)
+	}
+	if in.Intent == nil || !p.Verdict.MayTouch() {
+		p.Prune = in.Intent == nil && in.Live != nil && p.Verdict.Decision == adoption.Own
+		return p, nil
+	}
+	live, err := in.migrated()
+	if err != nil {
+		return nil, err
+	}
+	options := planner.Options{Types: in.Types, Yield: in.App.Spec.ConflictPolicy == v1alpha1.ConflictYield}
+	if p.Apply, err = planner.New(in.Intent, live, options); err != nil {
+		return nil, err
+	}
+	return p, p.Apply.KeepReplicas(in.Types, in.startReplicas())
+}
+
+// Ignores reports whether an object is no child even if the Application controls it: the spec does not ask for it, and
+// a user added the owner reference for garbage collection.
+func Ignores(app *v1alpha1.Application, row *desired.Child, live metav1.Object) bool {
+	isFormer := !slices.Contains(desired.Table, row)
+	return (isFormer || row.IsOptional()) && !row.Wanted(app) && !record.MayBeApplied(live)
+}
+
+// migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
+// and has dropped the claim of a retired autoscaler. It returns the object itself if neither is pending.
+func (in *Input) migrated() (ownership.Object, error) {
+	live := in.Live
+	if live == nil || in.App.Spec.Paused && !in.Resume {
+		return live, nil
+	}
+	folded, err := takeover.Fold(live, sets.List(record.Former(live, in.LegacyManagers)), record.Operator)
+	if err != nil {
+		return nil, err
+	}
+	if folded != nil {
+		live = withEntries(live, folded)
+	}
+	if in.RetiredScaler && in.Row.ID == desired.DeploymentID && metav1.IsControlledBy(live, in.App) {
+		if entries, isClaimed := record.WithoutScalerClaim(in.Intent, live); isClaimed {
+			live = withEntries(live, entries)
+		}
+	}
+	return live, nil
+}
+
+func withEntries(live ownership.Object, entries []metav1.ManagedFieldsEntry) ownership.Object {
+	changed, _ := live.DeepCopyObject().(ownership.Object)
+	changed.SetManagedFields(entries)
+	return changed
+}
+
+// startReplicas returns the count with which a new Deployment starts if the spec sets none. For an existing one, it is
+// the count that replaces a zero, or 0 without an autoscaler.
+func (in *Input) startReplicas() int32 {
+	var minimum int32
+	for _, row := range desired.Table {
+		if row.Scaler != nil && row.Wanted(in.App) {
+			minimum = row.Scaler.Minimum(in.App)
+		}
+	}
+	switch reported := ReportedReplicas(in.App); {
+	case in.Live != nil:
+		return minimum
+	case in.Replicas != nil:
+		return *in.Replicas
+	case reported != nil:
+		return *reported
+	default:
+		return max(minimum, 1)
+	}
+}
+
+// ReportedReplicas returns the replica count in the status, which includes the surge of a rollout, or nil. Unless the
+// Application was Ready, a 0 may only mean that the Deployment had no pods yet, so it counts as unknown.
+func ReportedReplicas(app *v1alpha1.Application) *int32 {
+	reported := app.Status.DeploymentStatus
+	if reported == nil || reported.Replicas == 0 && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady) {
+		return nil
+	}
+	return new(reported.Replicas)
+}
+
+// Child returns the input of [Check] for the child before any write.
+func (p *Planned) Child() Child {
+	c := Child{Row: p.in.Row}
+	switch live, plan := p.in.Live, p.Apply; {
+	case plan != nil:
+		c.Live, c.Desired, c.Steps, c.Difference, c.Conflicts = plan.Live, plan.Desired, plan.Steps, plan.Difference, plan.Conflicts
+		c.Stuck, c.Yielded = plan.Blocked, !plan.Blocked && len(plan.Conflicts) > 0
+	case live != nil && metav1.IsControlledBy(live, p.in.App):
+		c.Live, c.Stuck = live, !p.Prune
+	case live != nil:
+		c.Foreign, c.Stuck = live, p.in.Intent != nil
+	}
+	return c
+}
+
+// Merged returns the child as it is after the applies, without managedFields and without the effects of defaulting
+// and admission. It returns an error if there is no plan, or if conflicts block it.
+func (p *Planned) Merged() (*unstructured.Unstructured, error) {
+	if p.Apply == nil || p.Apply.Blocked {
+		return nil, errors.New("the child is not applied")
+	}
+	steps := p.Apply.Steps
+	if len(steps) == 0 {
+		steps = []*ownership.Intent{p.Apply.Target}
+	}
+	merged, conflicts, err := planner.Merge(p.Apply.Live, steps)
+	if len(conflicts) > 0 {
+		err = fmt.Errorf("unexpected conflict on %s", conflicts[0])
+	}
+	return merged, err
+}

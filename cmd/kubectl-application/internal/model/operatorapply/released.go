@@ -1,0 +1,60 @@
+package operatorapply
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+)
+
+// releasedFields returns the fields that the operator would stop applying, each with the effect on its value.
+func releasedFields(outcome *Outcome, plan *ssa.Plan) ([]ReleasedField, error) {
+	var all []ReleasedField
+	var failure error
+	managed, applied, handedOver := record.Of(plan.Live), record.Of(outcome.Child.Live).Fields(operator), fieldpath.NewSet()
+	for _, step := range plan.Steps {
+		if step.Manager() == handover {
+			handedOver = handedOver.Union(step.Fields())
+		}
+	}
+	plan.Difference.Extra.Leaves().Iterate(func(path fieldpath.Path) {
+		// The entry of an older operator also has the API server's defaults, whose values stay.
+		isInherited := !applied.Has(path) && !handedOver.Has(path) &&
+			reflect.DeepEqual(ownership.ValueAt(outcome.Before.Object, path), ownership.ValueAt(outcome.After.Object, path))
+		if ownership.IsKey(path) || isInherited {
+			return
+		}
+		then, err := effectOfRelease(outcome, path, managed, handedOver)
+		failure = errors.Join(failure, err)
+		all = append(all, ReleasedField{Field: path.String(), Path: path.Copy(), Effect: then})
+	})
+	return all, failure
+}
+
+func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfields.Entries, handedOver *fieldpath.Set) (string, error) {
+	after, exists, err := outcome.Child.Intent.LiveValue(outcome.After, path)
+	if err != nil {
+		return "", err
+	}
+	if handedOver.Has(path) {
+		if outcome.Child.LiveAt(path) == int64(0) && after != int64(0) {
+			return fmt.Sprintf("starts at the autoscaler's minimum, which %q owns until another manager writes it", handover.Name), nil
+		}
+		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", handover.Name), nil
+	}
+	if !exists {
+		return "is removed", nil
+	}
+	for _, owner := range managed.Owners(path) {
+		if owner.Manager != operator {
+			return fmt.Sprintf("keeps its value, which %q owns too", owner.Name), nil
+		}
+	}
+	return "falls back to the API server's default", nil
+}
