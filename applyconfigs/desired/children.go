@@ -107,19 +107,6 @@ func lacksPorts(service any) bool {
 	return isConfig && len(config.Spec.Ports) == 0
 }
 
-// Intent returns the intent for the child of the given kind, or nil if the spec asks for no such child. The error wraps
-// [ownership.ErrInvalid] if the child does not match the schema that the type converter has for the kind.
-func (c *Children) Intent(types apimanagedfields.TypeConverter, kind string) (*ownership.Intent, error) {
-	config, isField := map[string]any{DeploymentKind.Kind: c.Deployment, ServiceKind.Kind: c.Service}[kind]
-	if row := RowOf(kind); !isField && row != nil && c.built != nil {
-		config = (*c.built)[row.ID].config
-	}
-	if config == nil {
-		return nil, nil
-	}
-	return intentOf(types, config, (*c.built)[RowOf(kind).ID].defaults)
-}
-
 func intentOf(types apimanagedfields.TypeConverter, config any, defaults *fieldpath.Set) (*ownership.Intent, error) {
 	intent, err := ownership.NewIntent(types, record.Operator, config)
 	if err != nil {

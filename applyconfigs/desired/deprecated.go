@@ -3,6 +3,7 @@ package desired
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,6 +11,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
@@ -44,4 +46,26 @@ func ObjectionToSelector(selector *metav1.LabelSelector, app *v1alpha1.Applicati
 	}
 	return fmt.Sprintf("its selector is %q but the Application's is %q, and the selector of a Deployment cannot be changed",
 		metav1.FormatLabelSelector(selector), FormatSelector(app.Selector()))
+}
+
+// Wants reports whether the spec asks for a child of a kind.
+//
+// Deprecated: Use the Wanted function of a row of [Table].
+func Wants(app *v1alpha1.Application, kind *Kind) bool {
+	return slices.ContainsFunc(Table, func(child *Child) bool { return child.Kind == kind && child.Wanted(app) })
+}
+
+// Intent returns the intent for the child of the given kind, or nil if the spec asks for no such child. The error wraps
+// [ownership.ErrInvalid] if the child does not match the schema that the type converter has for the kind.
+//
+// Deprecated: Use [Build], which returns the intents of all children.
+func (c *Children) Intent(types apimanagedfields.TypeConverter, kind string) (*ownership.Intent, error) {
+	config, isField := map[string]any{DeploymentKind.Kind: c.Deployment, ServiceKind.Kind: c.Service}[kind]
+	if row := RowOf(kind); !isField && row != nil && c.built != nil {
+		config = (*c.built)[row.ID].config
+	}
+	if config == nil {
+		return nil, nil
+	}
+	return intentOf(types, config, (*c.built)[RowOf(kind).ID].defaults)
 }

@@ -119,11 +119,6 @@ var (
 	Kinds = []*Kind{DeploymentKind, ServiceKind}
 )
 
-// Wants reports whether the spec asks for a child of a kind.
-func Wants(app *v1alpha1.Application, kind *Kind) bool {
-	return slices.ContainsFunc(Table, func(child *Child) bool { return child.Kind == kind && child.Wanted(app) })
-}
-
 // RowOf returns the row of a kind, or nil.
 func RowOf(kind string) *Child {
 	for _, child := range Table {

@@ -1,16 +1,13 @@
-// Package plan computes the unforced applies that take a child of an Application to its desired state. It is pure. To
-// send a plan, or to plan for other kinds, use package ssa, which has the same planner.
+// Package plan explains why the API server has rejected an apply. It is pure. Its functions that compute a plan are
+// deprecated: use together.Plan for the children of an Application, and package ssa for other objects.
 package plan
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
 // Plan lists the applies that take a live child to an intent.
@@ -53,55 +50,6 @@ type Met []Exclusion
 // Conflicts returns the conflicting fields.
 func (m Met) Conflicts() []ownership.Conflict { return planner.Conflicts(m) }
 
-// For plans the applies that take live, which is nil if the child does not exist, to the intent. It returns an error if
-// live does not match the kind's schema.
-func For(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy) (*Plan, error) {
-	return After(types, intent, live, policy, nil)
-}
-
-// After is like [For], but also takes into account the exclusions that [ExplainRefusal] found in a rejected apply.
-func After(
-	types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy, met Met,
-) (*Plan, error) {
-	p, err := planner.New(intent, live, planner.Options{Types: types, Yield: policy == v1alpha1.ConflictYield, Known: met})
-	if err != nil {
-		return nil, err
-	}
-	return &Plan{Steps: stepsOf(p), Conflicts: p.Conflicts, Blocked: p.Blocked, Difference: p.Difference, Fits: p.Fits}, nil
-}
-
-func stepsOf(p *planner.Plan) (steps []Step) {
-	for n, intent := range p.Steps {
-		steps = append(steps, Step{Intent: intent, Pinned: n > 0 || p.Live != nil})
-	}
-	return steps
-}
-
-// KeepReplicas changes a plan so that the Deployment starts with the given count, unless the intent sets one. It affects a
-// creation, and an update that releases a zero which only the operator owns.
-func (p *Plan) KeepReplicas(types apimanagedfields.TypeConverter, replicas int32) error {
-	if len(p.Steps) == 0 || p.Steps[0].Pinned {
-		return p.startFromZero(types, replicas)
-	}
-	creation := &planner.Plan{Steps: []*ownership.Intent{p.Steps[0].Intent}}
-	err := creation.KeepReplicas(types, replicas)
-	p.Steps = append(stepsOf(creation), p.Steps[1:]...)
-	return err
-}
-
-func (p *Plan) startFromZero(types apimanagedfields.TypeConverter, replicas int32) error {
-	var intents []*ownership.Intent
-	for _, step := range p.Steps {
-		intents = append(intents, step.Intent)
-	}
-	intents, err := planner.StartFromZero(types, intents, replicas)
-	p.Steps = nil
-	for _, intent := range intents {
-		p.Steps = append(p.Steps, Step{Intent: intent, Pinned: true})
-	}
-	return err
-}
-
 // ExplainRefusal maps the causes of a rejected apply to the live fields at or near them that belong to other managers
 // or have no owner. The result complete is false if a cause lies in the intent itself. The argument yielded lists the
 // conflicts whose fields were omitted from the intent.
@@ -116,11 +64,3 @@ func ExplainRefusal(
 func UnownedObstacles(intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause) []fieldpath.Path {
 	return planner.UnownedObstacles(intent, live, causes)
 }
-
-// Contradictions returns the fields of an intent that exclude one of the given fields of the same intent.
-func Contradictions(intent *ownership.Intent, some *fieldpath.Set) []Contradiction {
-	return planner.Contradictions(intent, some)
-}
-
-// IsHandedOver reports whether the operator's hand-over manager has an entry in an object.
-func IsHandedOver(live ownership.Object) bool { return planner.IsHandedOver(live, record.Operator) }

@@ -22,7 +22,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
 // Child is the state of a Deployment or Service, with its pending applies.
@@ -40,15 +39,6 @@ type Child struct {
 	Stuck, Yielded bool
 	// Reason explains a verdict of Wait. It is a sentence without its subject, the child: "is not updated until ...".
 	Reason string
-}
-
-// Planned returns a child that has a plan and has not been written yet.
-func Planned(intent *ownership.Intent, live ownership.Object, p *plan.Plan) *Child {
-	child := &Child{Live: live, Desired: intent, Difference: p.Difference, Stuck: p.Blocked, Yielded: !p.Blocked && len(p.Conflicts) > 0}
-	for _, step := range p.Steps {
-		child.Steps = append(child.Steps, step.Intent)
-	}
-	return child
 }
 
 // Verdict says whether the steps of a child may be sent.

@@ -7,12 +7,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/internal/takeover"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Former returns the legacy managers whose Update entries [Fold] should merge into the operator's entry. The given
+// Former returns the legacy managers whose Update entries the operator merges into its own. The given
 // names, from --legacy-field-managers, are always included if they have such an entry: the flag declares that they no
 // longer write.
 //
@@ -33,18 +31,4 @@ func Former(live metav1.Object, names []string) sets.Set[string] {
 		former.Delete(v1alpha1.FieldManager)
 	}
 	return former
-}
-
-// Fold returns the JSON patch that merges the Update entries of the given managers into the operator's Apply entry. The
-// patch is valid only for the resourceVersion of live.
-//
-// Image pull policies are left unowned, as they are when the operator creates a Deployment. A client that creates a
-// Deployment owns the default policy, which depends on the image tag at that time. If the operator inherited the field,
-// its next apply would release it, and a different default could restart all pods.
-func Fold(live ownership.Object, managers sets.Set[string]) ([]byte, error) {
-	entries, err := takeover.Fold(live, sets.List(managers), Operator)
-	if entries == nil {
-		return nil, err
-	}
-	return patch(live, takeover.ReplaceEntries(entries))
 }

@@ -28,7 +28,7 @@ type Step = plan.Step
 // For plans the applies that bring live, which is nil for a missing child, to the intent. The raced conflicts are those
 // that the API server reported after live was read; they count although live does not show them.
 //
-// Deprecated: Use [plan.For]. After an unexpected conflict, read the child again and make a new plan.
+// Deprecated: Use together.Plan. After an unexpected conflict, read the child again and make a new plan.
 func For(
 	types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy, raced ...ownership.Conflict,
 ) (*Plan, error) {
