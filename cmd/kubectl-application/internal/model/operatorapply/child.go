@@ -159,10 +159,7 @@ func (o *Outcome) detectNoOp(plan *ssa.Plan) error {
 
 // WithoutBookkeeping returns a copy of an object without its status and the metadata that the API server maintains.
 func WithoutBookkeeping(object *unstructured.Unstructured) *unstructured.Unstructured {
-	bare := object.DeepCopy()
-	for _, field := range []string{"creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"} {
-		unstructured.RemoveNestedField(bare.Object, "metadata", field)
-	}
+	bare := kube.WithoutServerMetadata(object)
 	unstructured.RemoveNestedField(bare.Object, "status")
 	return bare
 }
