@@ -100,7 +100,8 @@ func isApplied(step *ownership.Intent, live client.Object) bool {
 	return err == nil && difference.Empty()
 }
 
-// send applies one intent to one version of an object, or creates the object if live is nil.
+// send applies one intent to one version of an object, or creates the object if live is nil. Every apply goes through
+// it: under the intent's field manager, and never with force.
 func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent, live client.Object, dryRun bool) (client.Object, error) {
 	object := intent.Object()
 	if live != nil {
@@ -112,7 +113,7 @@ func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent
 		object.SetResourceVersion("1")
 	}
 	response := a.newResponse(plan)
-	config, options := wire.NewConfiguration(object, response), client.ApplyOptions{FieldManager: intent.Manager().Name}
+	config, owner, options := wire.NewConfiguration(object, response), client.FieldOwner(intent.Manager().Name), client.ApplyOptions{}
 	if dryRun {
 		// A dry run has no resourceVersion that a cache could wait for.
 		options.ApplyOptions([]client.ApplyOption{client.DryRunAll, client.DisableReadYourWritesConsistency})
@@ -120,11 +121,11 @@ func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent
 	var err error
 	switch {
 	case dryRun && planner.MayBeFake(plan), !a.Client.Scheme().Recognizes(intent.GroupVersionKind()):
-		err = a.sendAsPatch(ctx, config, &options)
+		err = a.sendAsPatch(ctx, config, owner, &options)
 	case a.Subresource != "":
-		err = a.Client.SubResource(a.Subresource).Apply(ctx, config, &client.SubResourceApplyOptions{ApplyOptions: options})
+		err = a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: options})
 	default:
-		err = a.Client.Apply(ctx, config, &options)
+		err = a.Client.Apply(ctx, config, owner, &options)
 	}
 	if err != nil || response.GetName() != "" {
 		return response, err
@@ -143,18 +144,18 @@ func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent
 // client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
 //
 //nolint:forbidigo // the patch is an apply
-func (a *Applier) sendAsPatch(ctx context.Context, config *wire.Configuration, o *client.ApplyOptions) error {
+func (a *Applier) sendAsPatch(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
 	response := config.Object()
 	body, err := config.MarshalJSON()
 	if err != nil {
 		return fmt.Errorf("encoding the apply configuration: %w", err)
 	}
-	patch, options := client.RawPatch(types.ApplyPatchType, body), client.PatchOptions{FieldManager: o.FieldManager, DryRun: o.DryRun}
+	patch, options := client.RawPatch(types.ApplyPatchType, body), client.PatchOptions{DryRun: o.DryRun}
 	options.DisableReadYourWritesConsistency = o.DisableReadYourWritesConsistency
 	if a.Subresource != "" {
-		return a.Client.SubResource(a.Subresource).Patch(ctx, response, patch, &client.SubResourcePatchOptions{PatchOptions: options})
+		return a.Client.SubResource(a.Subresource).Patch(ctx, response, patch, owner, &client.SubResourcePatchOptions{PatchOptions: options})
 	}
-	return a.Client.Patch(ctx, response, patch, &options)
+	return a.Client.Patch(ctx, response, patch, owner, &options)
 }
 
 // newResponse returns an empty object of the type that the caller passed as the live object, or else of the type that the client's scheme knows.
