@@ -20,7 +20,7 @@ func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 	results := make([]*outcome.Result, len(s.children))
 	for i, c := range s.children {
 		if !c.decided() {
-			c.result.Fail(s.apply(ctx, c))
+			c.result.Fail(s.despiteStatusWrites(ctx, c, func() error { return s.apply(ctx, c) }))
 		}
 		c.result.Fail(s.followRollout(ctx, c))
 		if deployment, isDeployment := c.result.Live.(*appsv1.Deployment); isDeployment {

@@ -25,7 +25,7 @@ func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
 		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim} {
 			if !c.decided() && c.live != nil && c.Wanted(s.app) && !s.app.Spec.Paused {
-				c.result.Fail(migrate(ctx, c))
+				c.result.Fail(s.despiteStatusWrites(ctx, c, func() error { return migrate(ctx, c) }))
 			}
 		}
 	}

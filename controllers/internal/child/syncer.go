@@ -65,6 +65,8 @@ type child struct {
 	result *outcome.Result
 	// sent is set once a write was admitted, and backedOff if a write was skipped because its retry is not due.
 	sent, backedOff bool
+	// repeating is set while a write is repeated after it has lost a race to a status write.
+	repeating bool
 	// final is the desired state after the rollout, for a Service that has an interim state.
 	final *ownership.Intent
 	// passed is set once a dry run of the plan has succeeded.

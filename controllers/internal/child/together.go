@@ -88,7 +88,11 @@ func (c *child) waits(v verdict) bool {
 
 // passesDryRun reports whether the API server would accept the plan of a child. If not, the response decides the child's outcome.
 func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
-	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true})
+	var result ssa.Result
+	err := s.despiteStatusWrites(ctx, c, func() (err error) {
+		result, err = s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true})
+		return err
+	})
 	switch {
 	case apierrors.IsBadRequest(err) && outcome.Classify(err) == outcome.FailureInvalid: // a webhook that does not support dry runs
 		c.passed = true

@@ -3,17 +3,21 @@ package integration
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"strconv"
+	"strings"
 	"sync/atomic"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	admissionv1 "k8s.io/api/admission/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // theirSpec is the spec of a user's Deployment. An Application with the same selector and image could apply over it
@@ -85,6 +89,61 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		Entry("the Deployment", "deployments", func() client.Object { return deploymentStub() }),
 		Entry("the Service", "services", func() client.Object { return serviceStub() }),
 	)
+
+	// overtake writes the status of the Deployment just before each of the operator's next n writes to it is stored.
+	overtake := func(ctx SpecContext, n int64) *gate {
+		var races atomic.Int64
+		g := addGate(ctx)
+		g.set(func(request *admissionv1.AdmissionRequest) bool {
+			if applyOf("deployments", v1alpha1.FieldManager)(request) && races.Add(1) <= n {
+				patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"status": {"collisionCount": %d}}`, races.Load()))
+				Expect(env.Client.Status().Patch(ctx, deploymentStub(), patch)).To(Succeed())
+			}
+			return true
+		})
+		return g
+	}
+
+	DescribeTable("reads the Deployment and tries again at once when status writes overtake", func(ctx SpecContext, next string, prepare func(SpecContext)) {
+		given(ctx, "{image: registry.example/web:1, replicas: 2}")
+		prepare(ctx)
+		waitForQuiet()
+		overtake(ctx, 3)
+		start, err := env.Audit().Mark()
+		Expect(err).NotTo(HaveOccurred())
+		write(ctx, next)
+		eventuallySynced(ctx)
+		Expect(mustGet(ctx, deployment)).To(And(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(2))),
+			HaveField("Status.CollisionCount", HaveValue(BeEquivalentTo(3))),
+			HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:2")))))
+		requests, err := env.Audit().Since(start, cluster.ByUser(harness.OperatorUser), cluster.OnResource("deployments"), cluster.Complete())
+		Expect(err).NotTo(HaveOccurred())
+		var responses []string
+		for _, request := range requests {
+			responses = append(responses, fmt.Sprint(request.Verb, " ", request.Code()))
+		}
+		Expect(strings.Join(responses, ", ")).To(ContainSubstring(strings.Repeat("patch 409, get 200, ", 3) + "patch 200"))
+	},
+		Entry("three applies of a release", "{image: registry.example/web:2, replicas: 2}", func(SpecContext) {}),
+		Entry("the apply that follows a hand-over of the replicas", "{image: registry.example/web:2}", func(SpecContext) {}),
+		Entry("the patch that folds the entry of an older operator", "{image: registry.example/web:2, replicas: 2}", func(ctx SpecContext) {
+			write(ctx, "{image: registry.example/web:1, replicas: 2, paused: true}")
+			waitForQuiet()
+			patch := `[{"op": "replace", "path": "/metadata/managedFields/0/operation", "value": "Update"}]`
+			Expect(env.Client.Patch(ctx, deploymentStub(), client.RawPatch(types.JSONPatchType, []byte(patch)))).To(Succeed())
+		}),
+	)
+
+	It("reports ApplyFailed while status writes overtake every apply, and recovers afterwards", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1}")
+		waitForQuiet()
+		g := overtake(ctx, math.MaxInt64)
+		write(ctx, "{image: registry.example/web:2}")
+		Eventually(ctx, func() cluster.Events { return writesSince(begin, cluster.OnResource("applications/status")) }).Should(
+			ContainElement(WithTransform(cluster.Event.RequestBody, ContainSubstring(v1alpha1.ReasonApplyFailed))))
+		g.set(func(*admissionv1.AdmissionRequest) bool { return true })
+		eventuallySynced(ctx)
+	})
 
 	It("keeps updating the status when each generation is superseded before its status is written", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")

@@ -1,0 +1,48 @@
+package child
+
+import (
+	"context"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+)
+
+// maxRaces bounds how often a request is repeated at once after it has lost a race to a status write.
+const maxRaces = 3
+
+// despiteStatusWrites calls write, which sends requests that carry the child's resourceVersion. During a rollout, the
+// controllers of the children keep writing their status, and each such write makes that optimistic lock fail. If
+// nothing but the status has changed, write is called again at once for the new version, without a further charge to
+// the write budget. Any other change, such as a deletion or a removed owner reference, is left to the next reconcile.
+func (s *Set) despiteStatusWrites(ctx context.Context, c *child, write func() error) error {
+	err := write()
+	for races := 0; races < maxRaces && apierrors.IsConflict(err) && s.refresh(ctx, c); races++ {
+		c.repeating = true
+		err = write()
+	}
+	c.repeating = false
+	return err
+}
+
+// refresh reads a child from the API server. If that is a newer version with the same content, refresh plans again
+// for it and returns true.
+func (s *Set) refresh(ctx context.Context, c *child) bool {
+	if c.live == nil {
+		return false
+	}
+	live, err := s.readUncached(ctx, c)
+	if err != nil || live == nil || live.GetResourceVersion() == c.live.GetResourceVersion() ||
+		managedfields.CheckSize(live) != nil || s.Applier.Digest(live) != s.Applier.Digest(c.live) {
+		return false
+	}
+	if c.plan != nil {
+		planned, err := s.planFor(c, c.result.Intent, live)
+		if err != nil || planned.Apply == nil {
+			return false
+		}
+		c.plan, c.final, c.result.Bridged = planned.Apply, nil, false
+	}
+	s.observe(c, live)
+	return true
+}
