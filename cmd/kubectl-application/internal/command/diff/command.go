@@ -14,7 +14,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
@@ -105,12 +104,12 @@ func (o *options) run(ctx context.Context, args []string) error {
 	}
 	differs, budgets := false, map[string][]state.Budget{}
 	for _, s := range subjects {
-		view.Warn(fileapply.Of(s))
+		view.Warn(s)
 		if !s.App.DeletionTimestamp.IsZero() {
 			continue
 		}
 		outcomes, failure := operatorapply.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
-		if err := cmp.Or(view.Print(ctx, fileapply.Of(s), outcomes), failure); err != nil {
+		if err := cmp.Or(view.Print(ctx, s, outcomes), failure); err != nil {
 			return err
 		}
 		namespace := s.App.Namespace

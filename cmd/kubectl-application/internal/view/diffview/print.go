@@ -8,8 +8,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -27,7 +27,7 @@ type Printer struct {
 }
 
 // Warn prints the caveats of the prediction for an Application, for example that it is paused or being deleted.
-func (p *Printer) Warn(subject *fileapply.Result) {
+func (p *Printer) Warn(subject *toolapply.AppliedFile) {
 	app, errOut := subject.App, p.Streams.ErrOut
 	name := printable.Text(fmt.Sprintf("Application %s in namespace %s", app.Name, app.Namespace))
 	if subject.Warning != "" {
@@ -42,7 +42,7 @@ func (p *Printer) Warn(subject *fileapply.Result) {
 }
 
 // Print prints comments and a diff for each child of an Application that differs.
-func (p *Printer) Print(ctx context.Context, subject *fileapply.Result, outcomes []*operatorapply.Outcome) error {
+func (p *Printer) Print(ctx context.Context, subject *toolapply.AppliedFile, outcomes []*operatorapply.Outcome) error {
 	d, heading := &differ{streams: p.Streams, external: p.External}, methodComment(subject)
 	for _, outcome := range outcomes {
 		if outcome.Effect == operatorapply.Unchanged && outcome.Reason != "" {
@@ -71,11 +71,11 @@ func (p *Printer) Print(ctx context.Context, subject *fileapply.Result, outcomes
 }
 
 // methodComment names the assumed kind of apply, in a line that diff tools ignore.
-func methodComment(subject *fileapply.Result) string {
-	if subject.Method.Mode == "" {
+func methodComment(subject *toolapply.AppliedFile) string {
+	if subject.Stored == nil {
 		return ""
 	}
-	comment := fmt.Sprintf("# Application %s in namespace %s after \"%s\"", subject.App.Name, subject.App.Namespace, subject.Method)
+	comment := fmt.Sprintf("# Application %s in namespace %s after \"%s\"", subject.App.Name, subject.App.Namespace, subject.Method.KubectlCommand())
 	if subject.IsChosen {
 		return comment
 	}
