@@ -53,6 +53,9 @@ The result depends on how you apply the file: client-side apply keeps fields tha
 Application, while --server-side decides by field ownership. By default, diff assumes the method that you or a GitOps
 tool used for this Application before, and names it in a comment.
 
+The plugin knows neither the operator's flags nor its memory. It reports a conflict with a manager that the operator takes
+over under --legacy-field-managers, and takes the replica count of a deleted Deployment from the Application's status.
+
 You need permission to patch the Deployment and the Service, and to create them if they do not exist yet.
 KUBECTL_EXTERNAL_DIFF sets the program that compares them, as for kubectl diff.
 
