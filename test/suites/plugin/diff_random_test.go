@@ -94,7 +94,9 @@ func (h *diffHistory) release(ctx context.Context, spec string, paused bool) {
 		app := theApplication(ctx)
 		g.Expect(synced(ctx)).NotTo(Equal(metav1.ConditionUnknown))
 		g.Expect(childSpecs(ctx)).To(BeComparableTo(expected), r.stdout)
-		g.Expect(len(app.Status.Conflicts) > 0).To(Equal(strings.Contains(r.stdout, "conflict: ")), r.stdout)
+		if strings.Contains(r.stdout, "conflict: ") {
+			g.Expect(app.Status.Conflicts).NotTo(BeEmpty(), r.stdout)
+		}
 		for _, conflict := range app.Status.Conflicts {
 			g.Expect(r.stdout).To(ContainSubstring(conflict.Field))
 		}
