@@ -30,7 +30,7 @@ func (s *State) PodCauses(pods []*corev1.Pod, now time.Time) []PodCause {
 		f := slices.MaxFunc(podhealth.Inspect(pod, now), podhealth.Compare) // without a summary, it is the pod's current state
 		isCertain := f.Failing && f.Reason != "" || f.Exit != nil
 		switch {
-		case HasEnded(pod):
+		case podhealth.HasEnded(pod):
 			if f.Summary != "" {
 				ended = append(ended, PodCause{f, pod})
 			}
@@ -46,11 +46,6 @@ func (s *State) PodCauses(pods []*corev1.Pod, now time.Time) []PodCause {
 		return cmp.Or(podhealth.Compare(b.Finding, a.Finding), cmp.Compare(a.Pod.Name, b.Pod.Name))
 	})
 	return active
-}
-
-// HasEnded reports whether a pod is in a terminal phase. Its ReplicaSet replaces such a pod.
-func HasEnded(pod *corev1.Pod) bool {
-	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
 
 func unreadySince(pod *corev1.Pod) time.Time {
