@@ -48,7 +48,7 @@ func (c *Child) Leftovers() []fieldpath.Path {
 func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
-		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && Within(path, root) })
+		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) })
 		if root < 0 || c.IsDesired(path) || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path)) || desired.Rewriter(path) != "" {
 			return
 		}

@@ -5,6 +5,7 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
@@ -53,10 +54,5 @@ func (s *Selection) has(named []fieldpath.Path, c ownership.Conflict) bool {
 }
 
 func isWithin(path fieldpath.Path, parents []fieldpath.Path) bool {
-	return slices.ContainsFunc(parents, func(parent fieldpath.Path) bool { return Within(path, parent) })
-}
-
-// Within reports whether path equals field or lies inside it.
-func Within(path, field fieldpath.Path) bool {
-	return len(path) >= len(field) && path[:len(field)].Equals(field)
+	return slices.ContainsFunc(parents, func(parent fieldpath.Path) bool { return managedfields.IsWithin(path, parent) })
 }

@@ -51,7 +51,7 @@ func remove(child *children.Child, fields []string) (*Change, error) {
 			return nil, err
 		case child.IsDesired(path):
 			return nil, refuse("the spec of Application %s sets %s of %s: remove it from the spec instead", child.App.Name, words.Path(path), child.Reference())
-		case !slices.ContainsFunc(removable, func(root fieldpath.Path) bool { return len(path) > len(root) && children.Within(path, root) }):
+		case !slices.ContainsFunc(removable, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) }):
 			return nil, refuse("%s of %s cannot be removed: name a field of its spec, a label or an annotation", words.Path(path), child.Reference())
 		case child.LiveAt(path) == nil:
 			continue

@@ -128,6 +128,6 @@ func selectsStatusField(selection *children.Selection, c *conflicts.Conflict) bo
 	status := appobject.Status
 	return len(selection.Fields[status]) == 0 || slices.ContainsFunc(selection.Fields[status], func(text string) bool {
 		path, err := appobject.ParsePath(status, text)
-		return err == nil && children.Within(c.Path, path)
+		return err == nil && managedfields.IsWithin(c.Path, path)
 	})
 }

@@ -105,7 +105,7 @@ func (t *taker) version() string { return t.child.Object.GroupVersionKind().Grou
 // takeDesired takes the desired fields at or below a path, whether or not they conflict.
 func (t *taker) takeDesired(path fieldpath.Path) {
 	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
-		if children.Within(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
+		if managedfields.IsWithin(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
 			t.drop(leaf.Copy(), t.isSelected)
 		}
 	})
@@ -217,7 +217,7 @@ func (t *taker) checkTaken(text string) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return children.Within(c.Path, path) }) {
+	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return managedfields.IsWithin(c.Path, path) }) {
 		return nil
 	}
 	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s",

@@ -256,7 +256,7 @@ func (c *conflict) candidates(options KeepOptions) iter.Seq[*Edit] {
 // affectedPaths returns the child's fields whose source in the spec may have to change: the conflicting field, and the
 // desired field that it excludes, if any.
 func (c *conflict) affectedPaths() []fieldpath.Path {
-	if c.against == nil || children.Within(c.path, c.against) {
+	if c.against == nil || managedfields.IsWithin(c.path, c.against) {
 		return []fieldpath.Path{c.path}
 	}
 	return []fieldpath.Path{c.path, c.against}

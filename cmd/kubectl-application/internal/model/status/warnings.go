@@ -13,7 +13,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -47,7 +46,7 @@ func warnings(target shell.Target, s *state.State, conflicting []conflicts.Confl
 			})
 		}
 		parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
-			return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool { return c.Object == child.Object && children.Within(c.Path, part) })
+			return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool { return c.Object == child.Object && managedfields.IsWithin(c.Path, part) })
 		})
 		if len(parts) > 0 && !s.HasUnknownFields {
 			all = append(all, Warning{
