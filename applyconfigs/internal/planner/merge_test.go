@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/applyconfigurations"
@@ -12,7 +13,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
@@ -63,7 +63,7 @@ func TestLocalMergeProducesSameSpecAsApplyingEachStep(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			server := fieldserver.New(schemas, desired.DeploymentKind.GroupVersionKind)
+			server := fieldserver.New(schemas, appsv1.SchemeGroupVersion.WithKind("Deployment"))
 			check(server.ForceApply("somebody", tc.live))
 			entry := func(manager, fields string) metav1.ManagedFieldsEntry {
 				return metav1.ManagedFieldsEntry{
