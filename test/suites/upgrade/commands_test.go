@@ -101,7 +101,11 @@ type terminal struct{ namespace, dir string }
 
 func newTerminal(ctx context.Context, files []txtar.File) terminal {
 	GinkgoHelper()
-	namespace := suite.CreateNamespace(ctx, env)
+	return terminalIn(suite.CreateNamespace(ctx, env), files)
+}
+
+func terminalIn(namespace string, files []txtar.File) terminal {
+	GinkgoHelper()
 	t := terminal{namespace: namespace, dir: GinkgoT().TempDir()}
 	for _, file := range files {
 		Expect(os.WriteFile(filepath.Join(t.dir, file.Name), file.Data, 0o600)).To(Succeed())
@@ -117,8 +121,8 @@ func newTerminal(ctx context.Context, files []txtar.File) terminal {
 var prelude = `await() { kubectl wait "$1" --for=create --timeout=` + harness.Timeout.String() + ` &&
 	kubectl wait "$1" --for="jsonpath={$2}=$3" --timeout=` + harness.Timeout.String() + "; }\n"
 
-// expect runs a command, and checks its exit code.
-func (t terminal) expect(ctx context.Context, c command) {
+// expect runs a command, checks its exit code, and returns its output.
+func (t terminal) expect(ctx context.Context, c command) string {
 	GinkgoHelper()
 	By(c.script)
 	kubectl, err := env.KubectlCommand(ctx)
@@ -129,6 +133,7 @@ func (t terminal) expect(ctx context.Context, c command) {
 		"PATH="+strings.Join([]string{filepath.Dir(kubectl.Path), os.Getenv("PATH")}, string(os.PathListSeparator)))
 	printed, err := shell.CombinedOutput()
 	Expect(shell.ProcessState.ExitCode()).To(Equal(c.exit), "exit code of: %s\n%s%v", c.script, printed, err)
+	return string(printed)
 }
 
 // usePlugin builds the current plugin and puts it on the PATH.

@@ -2,16 +2,18 @@ package upgrade
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/harness"
@@ -22,6 +24,8 @@ const (
 	envRelease  = "RECORD_RELEASE"
 	envSource   = "RECORD_SOURCE"
 	envOperator = "RECORD_OPERATOR"
+	envPlugin   = "RECORD_PLUGIN"
+	envObjects  = "RECORD_OBJECTS"
 )
 
 var _ = Describe("Recording a released version for the upgrade tests", func() {
@@ -51,6 +55,10 @@ var _ = Describe("Recording a released version for the upgrade tests", func() {
 		all := scenarios()
 		maps.DeleteFunc(all, func(_ string, s scenario) bool { return slices.Contains(s.NotIn, r) })
 		for name, s := range all {
+			for _, image := range s.Earlier {
+				Expect(applyScenario(ctx, name, s.Spec.withImage(image))).To(Succeed(), name)
+				eventuallySettled(ctx)
+			}
 			Expect(applyScenario(ctx, name, s.Spec)).To(Succeed(), name)
 		}
 		eventuallySettled(ctx)
@@ -70,6 +78,25 @@ var _ = Describe("Recording a released version for the upgrade tests", func() {
 		}
 		Expect(os.WriteFile(r.objects(), lines, 0o644)).To(Succeed())
 	})
+
+	// The objects are restored as in the upgrade test, so that only the operator and the plugin differ from that test.
+	It("stores the results of its plugin on recorded objects", func(ctx SpecContext) {
+		r, objects := release(os.Getenv(envRelease)), release(os.Getenv(envObjects))
+		if objects == "" {
+			Skip("runs only when " + envObjects + " names a release")
+		}
+		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: objects.manifests()})
+		objects.restore(ctx)
+		_, err := env.Kubectl(ctx, "apply", "--server-side", "--filename", r.manifests())
+		Expect(err).NotTo(HaveOccurred())
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		expectAllSeen(ctx)
+		eventuallySettled(ctx)
+
+		header := fmt.Sprintf("# The results of the plugin and the operator of %s on the stored objects of %s.\n", r, objects)
+		lines := resultsOf(ctx, os.Getenv(envPlugin)).lines()
+		Expect(os.WriteFile(objects.results(r), []byte(header+strings.Join(lines, "\n")+"\n"), 0o644)).To(Succeed())
+	})
 })
 
 // recordManifests stores the default installation of a release, and returns the name of the file.
@@ -80,15 +107,34 @@ func (r release) recordManifests(ctx context.Context, deploy string) string {
 	return r.manifests()
 }
 
-// listStored returns the Applications, or their children of one kind, exactly as the API server stores them.
+// listStored returns the objects of one kind that belong to a recording, exactly as the API server stores them.
 func listStored(ctx context.Context, kind schema.GroupVersionKind) []unstructured.Unstructured {
 	GinkgoHelper()
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(kind)
-	var options []client.ListOption
-	if kind.Kind != v1alpha1.Kind {
-		options = append(options, client.MatchingLabels{v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue})
+	Expect(env.Client.List(ctx, list)).To(Succeed())
+	return slices.DeleteFunc(list.Items, func(object unstructured.Unstructured) bool { return !isRecorded(object) })
+}
+
+// isRecorded reports whether an object is an Application, a child, an earlier revision, or a sample that pods refer to.
+func isRecorded(object unstructured.Unstructured) bool {
+	GinkgoHelper()
+	switch object.GetKind() {
+	case v1alpha1.Kind:
+		return true
+	case "ServiceAccount", "ConfigMap":
+		return object.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
+	case replicaSetKind.Kind:
+		return !isCurrent(object) // a restored Deployment creates the current one
+	default:
+		return object.GetLabels()[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue
 	}
-	Expect(env.Client.List(ctx, list, options...)).To(Succeed())
-	return list.Items
+}
+
+// isCurrent reports whether a ReplicaSet of a settled Deployment has all the pods that the Deployment wants, even if that is none.
+func isCurrent(replicaSet unstructured.Unstructured) bool {
+	GinkgoHelper()
+	replicas, _, err := unstructured.NestedInt64(replicaSet.Object, "spec", "replicas")
+	Expect(err).NotTo(HaveOccurred())
+	return replicaSet.GetAnnotations()["deployment.kubernetes.io/desired-replicas"] == fmt.Sprint(replicas)
 }

@@ -3,6 +3,7 @@ package upgrade
 import (
 	"bytes"
 	"context"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -24,7 +25,7 @@ import (
 )
 
 // A release is a folder in testdata, named by its tag or commit. It holds the release's manifests and chart values, the objects that its
-// operator wrote, and the command sequences of its manual.
+// operator wrote, the results of the plugin's commands on those objects, and the command sequences of its manual.
 type release string
 
 const (
@@ -38,6 +39,11 @@ func (r release) objects() string   { return filepath.Join("testdata", string(r)
 func (r release) values() string    { return filepath.Join("testdata", string(r), "values.yaml") }
 func (r release) commands() string  { return filepath.Join("testdata", string(r), "commands.txtar") }
 
+// results returns the file with the results of a release's plugin and operator on the objects of r.
+func (r release) results(of release) string {
+	return filepath.Join("testdata", string(r), "results-"+string(of)+".txt")
+}
+
 // repository is the root of the source tree.
 var repository = filepath.Join("..", "..", "..")
 
@@ -50,8 +56,14 @@ func releases() (all []release) {
 	return all
 }
 
-// storedKinds are the recorded kinds, owners first.
+var replicaSetKind = appsv1.SchemeGroupVersion.WithKind("ReplicaSet")
+
+// storedKinds are the recorded kinds, owners first. ReplicaSets are the exception: a Deployment must find its earlier revisions when it
+// is created, or it gives the current one the number 1.
 var storedKinds = []schema.GroupVersionKind{
+	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
+	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
+	replicaSetKind,
 	v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind),
 	appsv1.SchemeGroupVersion.WithKind("Deployment"),
 	corev1.SchemeGroupVersion.WithKind("Service"),
@@ -72,11 +84,19 @@ func (r release) restore(ctx context.Context) {
 		}
 		object := &unstructured.Unstructured{}
 		Expect(object.UnmarshalJSON(line)).To(Succeed())
+		if object.GroupVersionKind() == replicaSetKind {
+			object.SetOwnerReferences(nil) // the Deployment adopts it
+			create(ctx, object)
+			continue
+		}
 		uids[object.GetUID()] = create(ctx, object.DeepCopy())
 		recorded = append(recorded, object)
 	}
 	eventuallyRolledOut(ctx)
 	for _, object := range recorded {
+		if object.GetKind() == v1alpha1.Kind {
+			restoreStatus(ctx, object)
+		}
 		patch := `[{"op": "replace", "path": "/metadata/managedFields", "value": ` + string(encode(object.GetManagedFields())) + `}]`
 		Expect(env.Client.Patch(ctx, object, client.RawPatch(types.JSONPatchType, []byte(patch)))).To(Succeed())
 	}
@@ -86,24 +106,31 @@ func (r release) restore(ctx context.Context) {
 func create(ctx context.Context, object *unstructured.Unstructured) types.UID {
 	GinkgoHelper()
 	createNamespace(ctx, object.GetNamespace())
-	status, _, err := unstructured.NestedMap(object.Object, "status")
-	Expect(err).NotTo(HaveOccurred())
 	object.SetUID("")
 	object.SetResourceVersion("")
 	object.SetManagedFields(nil)
 	Eventually(func(ctx context.Context) error { return env.Client.Create(ctx, object) }).WithContext(ctx).
 		Should(Succeed(), "%s: a new CRD is served a moment after it is installed", object.GetName())
-	if object.GetKind() != v1alpha1.Kind {
-		return object.GetUID()
-	}
+	return object.GetUID()
+}
+
+// restoreStatus writes the recorded status of an Application for generation 1. The history gets the current time, because the operator
+// drops revisions that are older than the Deployment.
+func restoreStatus(ctx context.Context, app *unstructured.Unstructured) {
+	GinkgoHelper()
+	status, _, err := unstructured.NestedMap(app.Object, "status")
+	Expect(err).NotTo(HaveOccurred())
 	status["observedGeneration"] = int64(1)
 	conditions, _ := status["conditions"].([]any)
 	for _, condition := range conditions {
 		condition.(map[string]any)["observedGeneration"] = int64(1)
 	}
-	object.Object["status"] = status
-	Expect(env.Client.Status().Update(ctx, object)).To(Succeed())
-	return object.GetUID()
+	history, _ := status["history"].([]any)
+	for _, revision := range history {
+		maps.Copy(revision.(map[string]any), map[string]any{"generation": int64(1), "time": metav1.Now().ToUnstructured()})
+	}
+	patch := `[{"op": "add", "path": "/status", "value": ` + string(encode(status)) + `}]`
+	Expect(env.Client.Status().Patch(ctx, app.DeepCopy(), client.RawPatch(types.JSONPatchType, []byte(patch)))).To(Succeed())
 }
 
 func createNamespace(ctx context.Context, name string) {

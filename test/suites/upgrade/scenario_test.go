@@ -27,6 +27,8 @@ type scenario struct {
 	Spec specFields `json:"spec"`
 	// Args adds this many arguments to the spec.
 	Args int `json:"args,omitempty"`
+	// Earlier lists the images that roll out before that of the spec, oldest first.
+	Earlier []string `json:"earlier,omitempty"`
 	// NotIn lists the releases whose CRD lacks a field of the spec.
 	NotIn []release `json:"notIn,omitempty"`
 	// After the release has reconciled the Application, Edit replaces its spec and the commands in Kubectl run.

@@ -19,7 +19,7 @@ import (
 
 var _ = Describe("An upgrade", func() {
 	for _, r := range releases() {
-		It("from "+string(r)+" keeps every Application running, and the next spec change rolls out", func(ctx SpecContext) {
+		It("from "+string(r)+" keeps every Application running and the plugin's results, and the next spec change rolls out", func(ctx SpecContext) {
 			before := install(ctx, r)
 			begin := auditMark()
 
@@ -37,6 +37,7 @@ var _ = Describe("An upgrade", func() {
 			expectAllSeen(ctx)
 
 			expectUnchanged(ctx, r, before, begin)
+			expectReleasedResults(ctx, r)
 			expectNextRelease(ctx, before)
 			Expect(second.Stop()).To(Succeed())
 		})
@@ -159,10 +160,16 @@ func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*work
 		return w.isReady() && w.deployment != nil && w.isRolledOut() && w.deployment.Spec.Template.Spec.Containers[0].Image == image
 	})
 	web := client.ObjectKey{Namespace: "shop", Name: "web"}
-	Eventually(read).WithContext(ctx).WithArguments(web.Namespace, web.Name).Should(HaveField("Status.History", HaveExactElements(
-		And(HaveField("Image", workloads[web].app.Spec.Image), HaveField("Generation", BeEquivalentTo(1))),
-		And(HaveField("Image", image), HaveField("Generation", BeEquivalentTo(2))),
-	)), "the history should begin with the revision that ran at the upgrade")
+	history := []OmegaMatcher{And(HaveField("Image", workloads[web].app.Spec.Image), HaveField("Generation", BeEquivalentTo(1)))}
+	if stored := workloads[web].app.Status.History; len(stored) > 0 {
+		history = nil
+		for _, revision := range stored {
+			history = append(history, Equal(revision))
+		}
+	}
+	history = append(history, And(HaveField("Image", image), HaveField("Generation", BeEquivalentTo(2))))
+	Eventually(read).WithContext(ctx).WithArguments(web.Namespace, web.Name).Should(HaveField("Status.History", HaveExactElements(history)),
+		"the history should begin with the stored one, or else with the revision that ran at the upgrade")
 }
 
 // scenarioOf returns the scenario of an Application, or the zero scenario for a sample.

@@ -28,13 +28,18 @@ release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and check
 krew: ## Build the plugin for all platforms, and its krew manifest, into bin/krew; needs VERSION, URL and HOMEPAGE
 	@VERSION='$(VERSION)' COMMIT='$(COMMIT)' URL='$(URL)' HOMEPAGE='$(HOMEPAGE)' deploy/krew/package.sh
 
+# $(call record,TITLE) runs one of the specs that record a release.
+record = RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) \
+	RECORD_OPERATOR=$(BIN)/test/recorded/application-operator RECORD_PLUGIN=$(BIN)/test/recorded/kubectl-application \
+	$(GO) test -count=1 -timeout $(TEST_TIMEOUT) $(BUILD_TESTS) ./test/suites/upgrade -ginkgo.focus='Recording a release.* $(1)'
+
 .PHONY: record-release
-record-release: $(ASSETS) ## Record the objects and the stable names of release VERSION (a tag or commit); with SOURCE, only the objects of that checkout
+record-release: $(ASSETS) ## Record the objects, plugin results and stable names of release VERSION (a tag or commit); with SOURCE, only the first two, from that checkout
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
-	$(GO) -C $(or $(SOURCE),.) build -o $(BIN)/test/recorded-operator ./cmd/application-operator
-	RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) RECORD_OPERATOR=$(BIN)/test/recorded-operator \
-		$(GO) test -count=1 $(BUILD_TESTS) ./test/suites/upgrade -ginkgo.focus='Recording a release'
-	$(if $(SOURCE),,$(MAKE) record-api-go record-api-surface)
+	$(GO) -C $(or $(SOURCE),.) build -ldflags='-s -w' -o $(BIN)/test/recorded/ ./cmd/application-operator ./cmd/kubectl-application
+	$(if $(call given,OBJECTS),,$(call record,stores its manifests))
+	RECORD_OBJECTS=$(if $(call given,OBJECTS),$(OBJECTS),$(VERSION)) $(call record,stores the results)
+	$(if $(SOURCE)$(call given,OBJECTS),,$(MAKE) record-api-go record-api-surface)
 
 .PHONY: record-api-go
 record-api-go: $(TOOLS)/apicompat

@@ -62,6 +62,30 @@ paused:
   spec:
     image: registry.example/web:1
     paused: true
+released:
+  earlier: [registry.example/web:1, registry.example/web:2]
+  spec: {image: registry.example/web:3, replicas: 2, port: 8080, expose: ClusterIP}
+pod-fields:
+  notIn: [2a943c5, 0c0e5e89, 571a6ade]
+  spec:
+    image: registry.example/web:1
+    serviceAccountName: default
+    automountServiceAccountToken: false
+    imagePullSecrets: [{name: registry}]
+    podLabels: {team: shop}
+    podAnnotations: {team: shop}
+    podSecurityContext: {runAsNonRoot: true}
+    securityContext: {allowPrivilegeEscalation: false}
+    lifecycle: {preStop: {sleep: {seconds: 5}}}
+    volumes: [{name: data, emptyDir: {}}]
+    volumeMounts: [{name: data, mountPath: /data}]
+    initContainers: [{name: first, image: registry.example/first:1}]
+    nodeSelector: {kubernetes.io/os: linux}
+    tolerations: [{key: pool, operator: Exists}]
+    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {matchLabels: {a: b}}}]}}
+    topologySpreadConstraints: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}]
+    terminationGracePeriodSeconds: 10
+    minReadySeconds: 1
 
 # Partial objects.
 sidecar:
