@@ -14,8 +14,8 @@ import (
 // facts maps each stable part of the plugin's results, such as an exit code or the path of a JSON key, to its value.
 type facts map[string]string
 
-// unstableKeys have free text or a value that depends on timing. Only their presence and their type are compared.
-var unstableKeys = []string{"message", "waiting", "why", "description", "since", "time", "lastTransitionTime", "endpoints"}
+// unstableKeys have free text, or a value that depends on timing or chance. Only their presence and their type are compared.
+var unstableKeys = []string{"message", "waiting", "why", "description", "since", "time", "lastTransitionTime", "endpoints", "address"}
 
 // addJSON adds the values of a JSON document, with their paths appended to path.
 func (f facts) addJSON(path string, document json.RawMessage) error {
