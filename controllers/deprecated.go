@@ -48,7 +48,8 @@ func LeaseCache() cache.ByObject {
 	return cache.ByObject{Namespaces: map[string]cache.Config{cache.AllNamespaces: named}}
 }
 
-// Reconciler reconciles Applications with the default [Options]. It sets up no watches and registers no metrics.
+// Reconciler reconciles Applications with the default [Options]. It sets up no watches and registers no metrics. It reads
+// Applications as the API's Go type, so it does not notice unknown fields.
 //
 // Deprecated: Use [SetupWithManager].
 type Reconciler struct {

@@ -43,9 +43,10 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // Each kind is tried once when the manager starts, so that a standby replica has warm caches too. After that, it is
 // tried again only when an Application that uses it is retried, so an unused kind causes no requests.
 type optionalKinds struct {
-	mgr        ctrl.Manager
-	namespaces []string
-	kinds      map[*desired.Kind]*optionalKind
+	mgr          ctrl.Manager
+	applications client.Reader
+	namespaces   []string
+	kinds        map[*desired.Kind]*optionalKind
 	// lifetime is canceled when the manager stops.
 	lifetime context.Context //nolint:containedctx // caches that a reconcile starts must outlive it
 	end      context.CancelFunc
@@ -64,8 +65,10 @@ type optionalKind struct {
 	failedAt time.Time
 }
 
-func newOptionalKinds(mgr ctrl.Manager, namespaces []string) *optionalKinds {
-	o := &optionalKinds{mgr: mgr, namespaces: namespaces, kinds: map[*desired.Kind]*optionalKind{}, leading: make(chan struct{})}
+func newOptionalKinds(mgr ctrl.Manager, applications client.Reader, namespaces []string) *optionalKinds {
+	o := &optionalKinds{
+		mgr: mgr, applications: applications, namespaces: namespaces, kinds: map[*desired.Kind]*optionalKind{}, leading: make(chan struct{}),
+	}
 	o.lifetime, o.end = context.WithCancel(context.Background())
 	for _, row := range desired.Table {
 		if row.IsOptional() {
@@ -235,7 +238,7 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 // wakeUsers enqueues the Applications that use a kind, so that they report its new state.
 func (o *optionalKinds) wakeUsers(k *optionalKind) {
 	apps := &v1alpha1.ApplicationList{}
-	if o.lifetime.Err() != nil || o.mgr.GetCache().List(o.lifetime, apps, client.UnsafeDisableDeepCopy) != nil {
+	if o.lifetime.Err() != nil || o.applications.List(o.lifetime, apps, client.UnsafeDisableDeepCopy) != nil {
 		return // the manager is stopping
 	}
 	for i := range apps.Items {

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/controllers/internal/stored"
 )
 
 // Both indexes have entries only for children whose name differs from their Application's.
@@ -27,6 +28,7 @@ const (
 // owners maps between Applications and the children whose name differs from their Application's.
 type owners struct {
 	own, foreign cache.Cache
+	applications *stored.Access
 	scheme       *runtime.Scheme
 }
 
@@ -37,8 +39,11 @@ func (o *owners) index(ctx context.Context) error {
 		}
 		return nil
 	}
-	err := o.own.IndexField(ctx, &v1alpha1.Application{}, byWantedName, func(object client.Object) (names []string) {
-		app, _ := object.(*v1alpha1.Application)
+	err := o.own.IndexField(ctx, o.applications.Object(), byWantedName, func(object client.Object) (names []string) {
+		app, _ := stored.View(object)
+		if app == nil {
+			return nil // its reconcile reports the error
+		}
 		for _, row := range desired.Table {
 			if name := row.Name(app); name != app.Name {
 				names = append(names, name)
@@ -78,7 +83,7 @@ func (o *owners) handler(row *desired.Child) handler.EventHandler {
 		}
 		// A list from an index fails only before the cache has synced, and then every Application is about to be
 		// reconciled anyway.
-		_ = o.own.List(ctx, wanting, client.InNamespace(object.GetNamespace()),
+		_ = o.applications.Cache.List(ctx, wanting, client.InNamespace(object.GetNamespace()),
 			client.MatchingFields{byWantedName: object.GetName()}, client.UnsafeDisableDeepCopy)
 		for i := range wanting.Items {
 			requests = append(requests, request(wanting.Items[i].Name))

@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
@@ -33,7 +32,11 @@ func cachesSynced(c cache.Cache) healthz.Checker {
 // cacheFiller fills the caches of a replica that is not the leader, so that a failover needs no list request. It leaves
 // the work queue empty, because edits would otherwise wait behind the backlog after a failover. It implements
 // manager.LeaderElectionRunnable.
-type cacheFiller struct{ own, foreign cache.Cache }
+type cacheFiller struct {
+	own, foreign cache.Cache
+	// application is an empty Application in the form of the cache.
+	application client.Object
+}
 
 // NeedLeaderElection returns false, so that every replica fills its caches.
 func (*cacheFiller) NeedLeaderElection() bool { return false }
@@ -46,7 +49,7 @@ func (f *cacheFiller) Start(ctx context.Context) error {
 			log.FromContext(ctx).Error(err, "Cannot start a cache before this replica becomes the leader")
 		}
 	}
-	fill(f.own, &v1alpha1.Application{})
+	fill(f.own, f.application)
 	for _, child := range desired.Kinds {
 		fill(f.own, child.New())
 		fill(f.foreign, child.Metadata())

@@ -30,6 +30,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/report"
+	"mycompany.io/application-operator/controllers/internal/stored"
 	"mycompany.io/application-operator/controllers/webhook"
 )
 
@@ -112,10 +113,16 @@ func ownSelector() labels.Selector {
 // StubOversized is a transform for the manager's cache that bounds the memory of each object: it replaces a large one by a stub, and the
 // controller reads that object from the API server. Do not use it if other controllers share the cache.
 func StubOversized(object any) (any, error) {
-	if whole, isObject := object.(client.Object); isObject && oversized.Is(whole) {
-		return oversized.Stub(whole), nil
+	whole, isObject := object.(client.Object)
+	if !isObject || !oversized.Is(whole) {
+		return object, nil
 	}
-	return object, nil
+	app, err := stored.View(whole)
+	if app == nil {
+		return oversized.Stub(whole), err
+	}
+	stub, _ := oversized.Stub(app).(*v1alpha1.Application)
+	return stored.InFormOf(whole, stub)
 }
 
 // ClientOptions returns client options with which reads from the cache wait for the operator's own writes. With several
@@ -126,10 +133,18 @@ func ClientOptions() client.Options {
 
 // SetupWithManager registers the reconciler with mgr, whose cache must have been built with CacheByObject. Its client should be built
 // with ClientOptions; otherwise a stale read can cause a redundant request.
+//
+// The controller does not cache Applications as the API's Go type, because one that does not decode would stop all others. If
+// the manager's scheme has that type, it caches unstructured objects, which a transform for Applications must accept. Otherwise
+// it registers a private type, which needs less memory and CPU time.
 func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	options = options.withDeprecated(mgr.GetLogger()).withDefaults()
 	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("registering the kinds of the children: %w", err)
+	}
+	applications, err := stored.New(context.Background(), mgr)
+	if err != nil {
+		return err
 	}
 	foreign, err := newForeignCache(mgr, options.Namespaces)
 	if err != nil {
@@ -140,10 +155,11 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 			return fmt.Errorf("adding the readiness check: %w", err)
 		}
 	}
-	if err := mgr.Add(&cacheFiller{own: mgr.GetCache(), foreign: foreign}); err != nil {
+	if err := mgr.Add(&cacheFiller{own: mgr.GetCache(), foreign: foreign, application: applications.Object()}); err != nil {
 		return fmt.Errorf("setting up the caches: %w", err)
 	}
-	children, optional := &owners{own: mgr.GetCache(), foreign: foreign, scheme: mgr.GetScheme()}, newOptionalKinds(mgr, options.Namespaces)
+	children := &owners{own: mgr.GetCache(), foreign: foreign, applications: applications, scheme: mgr.GetScheme()}
+	optional := newOptionalKinds(mgr, applications.Cache, options.Namespaces)
 	if err := children.index(context.Background()); err != nil {
 		return fmt.Errorf("indexing the children: %w", err)
 	}
@@ -152,17 +168,17 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	}
 	r := newReconciler(dependencies{
 		optional: optional, formerName: children.formerName,
-		client: untracked{mgr.GetClient()}, apiReader: mgr.GetAPIReader(), foreign: foreign,
+		client: untracked{applications.Client}, apiReader: applications.APIReader, foreign: foreign,
 		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{}, account: serviceAccountOf(mgr.GetConfig()),
 	}, &options)
-	for _, collector := range append(r.Metrics.Collectors(), metrics.NewApplications(mgr.GetCache(), mgr.Elected())) {
+	for _, collector := range append(r.Metrics.Collectors(), metrics.NewApplications(applications.Cache, mgr.Elected())) {
 		if err := ctrlmetrics.Registry.Register(collector); err != nil {
 			return fmt.Errorf("registering the metrics: %w", err)
 		}
 	}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
-		For(&v1alpha1.Application{}).
+		For(applications.Object()).
 		WatchesRawSource(source.Func(optional.watch)).
 		WithOptions(options.forController(r.RateLimiter()))
 	for _, kind := range desired.Kinds {
@@ -225,6 +241,10 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 func SetupWarnings(mgr ctrl.Manager, options Options) error {
 	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("registering the kinds of the children: %w", err)
+	}
+	mgr, err := stored.ForWebhook(mgr)
+	if err != nil {
+		return err
 	}
 	return webhook.SetupWithAccount(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
 }

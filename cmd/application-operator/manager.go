@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/go-logr/logr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -139,7 +140,9 @@ func newWebhookServer(o *options) webhook.Server {
 func cacheByObject(o *options) map[client.Object]cache.ByObject {
 	byObject := controllers.CacheByObject()
 	if selector := o.selector; selector != nil {
-		byObject[&v1alpha1.Application{}] = cache.ByObject{Label: selector}
+		applications := &metav1.PartialObjectMetadata{} // the key stands for its kind, in every Go type
+		applications.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
+		byObject[applications] = cache.ByObject{Label: selector}
 	}
 	return byObject
 }
@@ -151,9 +154,9 @@ func selectorString(selector labels.Selector) string {
 	return selector.String()
 }
 
+// newScheme leaves out Applications, so that controllers.SetupWithManager can register the type that it caches.
 func newScheme() *runtime.Scheme {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
-	utilruntime.Must(v1alpha1.AddToScheme(scheme))
 	return scheme
 }

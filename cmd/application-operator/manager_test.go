@@ -25,11 +25,14 @@ import (
 	"mycompany.io/application-operator/controllers"
 )
 
-func TestSchemeHasApplicationDeploymentAndEventKinds(t *testing.T) {
-	for _, object := range []runtime.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &eventsv1.Event{}} {
+func TestSchemeHasDeploymentsAndEventsAndLeavesApplicationsToTheController(t *testing.T) {
+	for _, object := range []runtime.Object{&appsv1.Deployment{}, &eventsv1.Event{}} {
 		if _, _, err := newScheme().ObjectKinds(object); err != nil {
 			t.Error(err)
 		}
+	}
+	if newScheme().Recognizes(v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)) {
+		t.Error("with Applications in the scheme, the controller caches them unstructured, which costs memory and CPU time")
 	}
 }
 

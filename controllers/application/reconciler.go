@@ -25,6 +25,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/report"
 	"mycompany.io/application-operator/controllers/internal/status"
+	"mycompany.io/application-operator/controllers/internal/stored"
 )
 
 // Reconciler keeps the children of Applications in sync.
@@ -104,6 +105,9 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	mem.fill(r.WriteBudget, want.Spec())
 	if failed := r.syncFinalizer(writeCtx, app, mem); failed != nil {
 		return r.reportFailure(ctx, app, mem, failed)
+	}
+	if cause := stored.Unread(app); cause != "" { // children built from a part of the spec would lose fields
+		return r.Reporter.ReportUnread(ctx, app, &mem.reported, cause)
 	}
 
 	// A stage records an error in the result of its child, which the later stages then skip. Apply checks each plan against the other

@@ -59,7 +59,7 @@ func (c *Applications) Collect(collected chan<- prometheus.Metric) {
 	defer cancel()
 	applications := &v1alpha1.ApplicationList{}
 	switch err := c.reader.List(ctx, applications, client.UnsafeDisableDeepCopy); {
-	case apierrors.IsTimeout(err), ctx.Err() != nil:
+	case apierrors.IsTimeout(err), err != nil && ctx.Err() != nil:
 		return // the cache has not synced yet; an error would fail the whole scrape
 	case err != nil:
 		collected <- prometheus.NewInvalidMetric(c.phases, err)
