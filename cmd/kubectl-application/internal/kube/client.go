@@ -3,6 +3,7 @@ package kube
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -45,6 +47,7 @@ func (c *Client) In(namespace string) *Client {
 
 // Application reads the Application that NAME or TYPE/NAME refers to, and returns it both typed and unstructured. It
 // always requests this project's API group, because other groups, such as Argo CD's, also have a kind Application.
+// The typed form has the readable fields; AsApplication and decode.Unstructured tell whether that is all.
 func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Application, *unstructured.Unstructured, error) {
 	name, err := applicationName(arg)
 	if err != nil {
@@ -59,17 +62,31 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 		}
 		return nil, nil, err
 	}
-	app, err := AsApplication(object)
+	app, _, err := decode.Unstructured(object)
 	return app, object, err
 }
 
-// AsApplication converts an unstructured object to a typed Application.
+// AsApplication converts an unstructured object to a typed Application. It omits unknown fields, and fails for a value
+// that cannot be read.
 func AsApplication(object *unstructured.Unstructured) (*v1alpha1.Application, error) {
-	app := &v1alpha1.Application{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, app); err != nil {
-		return nil, fmt.Errorf("reading Application %s: %w", object.GetName(), err)
+	app, unread, err := decode.Unstructured(object)
+	if HasMalformed(unread) {
+		return nil, UnreadError(app, unread)
 	}
-	return app, nil
+	return app, err
+}
+
+// HasMalformed reports whether a value is unreadable, and not merely unknown to this release. No operator applies such an Application.
+func HasMalformed(unread decode.Unread) bool {
+	return slices.ContainsFunc(unread, func(f decode.Field) bool { return !f.Unknown })
+}
+
+// UnreadError returns the error that names the unread fields of an Application, or nil if there are none.
+func UnreadError(app *v1alpha1.Application, unread decode.Unread) error {
+	if len(unread) == 0 {
+		return nil
+	}
+	return fmt.Errorf("reading Application %s: %s", app.Name, unread.Explain("plugin"))
 }
 
 // Controls reports whether the Application is the object's controller. An object that only has the name of a child does

@@ -16,6 +16,9 @@ func (w *Writer) Rollback(ctx context.Context, p *rollback.Plan) (claimsDropped 
 			return nil, err
 		}
 		edited, err := p.Edit(live)
+		if err == nil {
+			err = checkKeepsUnread(live, edited)
+		}
 		note := fmt.Sprintf("rolled Application %s back to revision %d", live.GetName(), p.Revision())
 		return &patch{
 			live: live, edited: edited, recipients: rollback.Recipient,

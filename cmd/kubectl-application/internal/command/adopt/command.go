@@ -2,6 +2,7 @@
 package adopt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -70,9 +71,9 @@ func (o *options) run(ctx context.Context, names []string) error {
 	var jobs []*write.Job
 	for _, s := range states {
 		plan, err := takeover.PlanRestored(ctx, c, s, !o.all)
-		job := &write.Job{Name: s.App.Name, Err: err}
-		if err != nil {
-			writer.Println(job.Name + ": failed: " + err.Error())
+		job := &write.Job{Name: s.App.Name, Err: cmp.Or(s.Incomplete, err)}
+		if job.Err != nil {
+			writer.Println(job.Name + ": failed: " + job.Err.Error())
 		} else if len(plan.Steps) > 0 {
 			writer.Println(job.Name + ": " + strings.Join(plan.Steps, "; "))
 			job.Send = func(ctx context.Context) error { return writer.Adopt(ctx, s.Application, plan.Unowned, deadline()) }

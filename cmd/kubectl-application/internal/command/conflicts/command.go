@@ -138,6 +138,9 @@ func (o *options) find(ctx context.Context, c *kube.Client, args []string) (foun
 	}
 	err = state.Err(states...)
 	for _, s := range states {
+		if s.App.DeletionTimestamp.IsZero() {
+			err = errors.Join(err, s.Incomplete) // the unread fields may have conflicts
+		}
 		o.warn(s)
 		one, settleErr := conflicts.WithResolutions(o.Factory.Target(s.App.Namespace), s)
 		found, err = append(found, one), errors.Join(err, settleErr)
@@ -147,7 +150,7 @@ func (o *options) find(ctx context.Context, c *kube.Client, args []string) (foun
 
 // warn prints the reasons why the operator skips the Application or a child, because no conflicts are listed for those.
 func (o *options) warn(s *state.State) {
-	if s.Invalid != nil && s.App.DeletionTimestamp.IsZero() {
+	if s.Invalid != nil && s.Incomplete == nil && s.App.DeletionTimestamp.IsZero() {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: in namespace %s, %v\n", s.App.Namespace, s.Invalid)
 	}
 	for _, child := range s.Children {

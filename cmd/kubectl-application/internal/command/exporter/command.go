@@ -46,6 +46,7 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	if err != nil {
 		return err
 	}
+	f.WarnIfIncomplete(s)
 	create, err := f.DryCreate(c)
 	if err != nil {
 		return err

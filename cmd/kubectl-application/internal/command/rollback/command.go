@@ -75,6 +75,7 @@ func (o *options) run(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
+	o.factory.WarnIfIncomplete(s)
 	conflicts, err := p.Conflicts(true)
 	if err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/statusview"
 )
@@ -70,8 +71,12 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 
 func (o *options) reports(ctx context.Context, c *kube.Client, args []string) ([]*status.Report, error) {
 	list := &status.List{Target: o.Factory.Target, Redact: o.Redact}
+	add := func(s *state.State) {
+		o.Factory.WarnIfIncomplete(s)
+		list.Add(s)
+	}
 	if len(args) == 0 {
-		if err := o.Each(ctx, c, list.Add); err != nil {
+		if err := o.Each(ctx, c, add); err != nil {
 			return nil, err
 		}
 		return list.Reports()
@@ -84,6 +89,6 @@ func (o *options) reports(ctx context.Context, c *kube.Client, args []string) ([
 	if err := states[0].ReadDetails(ctx, c); err != nil {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: %v\n", err)
 	}
-	list.Add(states[0])
+	add(states[0])
 	return list.Reports()
 }

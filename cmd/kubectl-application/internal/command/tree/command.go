@@ -58,6 +58,7 @@ func show(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []stri
 	state.ReadEndpoints(ctx, c, all...)
 	roots := make([]tree.Row, 0, len(all))
 	for _, found := range all {
+		o.Factory.WarnIfIncomplete(found)
 		conflicting, conflictsErr := conflicts.Of(found)
 		err = errors.Join(err, conflictsErr)
 		root := tree.Of(found, conflicting)

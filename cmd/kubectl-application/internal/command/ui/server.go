@@ -175,5 +175,5 @@ func (s *server) application(ctx context.Context, c *kube.Client, name string, k
 	err = found.ReadDetails(ctx, c)
 	p, pageErr := page.Detail(s.target(c.Namespace), found, s.redact, s.now())
 	p.Up = "All Applications"
-	return p, errors.Join(err, pageErr)
+	return p, errors.Join(err, pageErr, found.Incomplete)
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
@@ -18,7 +19,7 @@ func Read(ctx context.Context, c *kube.Client, application *unstructured.Unstruc
 	if !object.IsChild() {
 		return application, nil
 	}
-	app, err := kube.AsApplication(application)
+	app, _, err := decode.Unstructured(application)
 	if err != nil {
 		return nil, err
 	}

@@ -41,6 +41,8 @@ func (r Request) Plan(ctx context.Context, c *kube.Client, s *state.State) (*Pla
 		}
 	}
 	switch {
+	case s.Incomplete != nil:
+		return nil, s.Incomplete
 	case s.Invalid != nil:
 		return nil, s.Invalid
 	case !s.App.DeletionTimestamp.IsZero():

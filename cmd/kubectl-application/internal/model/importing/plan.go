@@ -15,6 +15,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -176,6 +177,10 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 	p.Application = application
 	started := slices.ContainsFunc(all, hasConsent)
 	if pl.Adopt || started {
+		// The document would lack the unknown fields, and its next apply would remove them.
+		if _, unread, _ := decode.Unstructured(application); len(unread) > 0 {
+			return kube.UnreadError(deployment.App, unread)
+		}
 		result := &conversion.Result{App: deployment.App}
 		if !pl.Adopt {
 			result.Notes = p.trackerNotes()

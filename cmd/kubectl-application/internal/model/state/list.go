@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -56,7 +57,7 @@ func eachState(ctx context.Context, c *kube.Client, keep func(client.ObjectKey) 
 		if !keep(client.ObjectKeyFromObject(application)) {
 			return nil
 		}
-		app, err := kube.AsApplication(application)
+		app, _, err := decode.Unstructured(application)
 		if err != nil {
 			return err
 		}
@@ -80,7 +81,7 @@ func eachState(ctx context.Context, c *kube.Client, keep func(client.ObjectKey) 
 		if err != nil {
 			return err
 		}
-		app, err := kube.AsApplication(application)
+		app, _, err := decode.Unstructured(application)
 		if err != nil {
 			return err
 		}

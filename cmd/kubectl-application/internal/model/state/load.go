@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -57,10 +58,14 @@ func Load(ctx context.Context, c *kube.Client, application *unstructured.Unstruc
 }
 
 // ReadChild reads one child again, for a caller that retries. App is the typed form of application. The result may have
-// neither an intent nor a live object.
+// neither an intent nor a live object. It fails for an Application that was not read whole, whose intents would be incomplete.
 func ReadChild(
 	ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID,
 ) (*children.Child, error) {
+	_, unread, err := decode.Unstructured(application)
+	if err := errors.Join(err, kube.UnreadError(app, unread)); err != nil {
+		return nil, err
+	}
 	live, err := readLive(ctx, c, application, object)
 	if err != nil && !isDispensable(err, app, object) {
 		return nil, err
@@ -90,7 +95,7 @@ var errNotGiven = errors.New("it is not in the given files")
 
 // FromObjects finds the children of an Application among objects from files, and needs no cluster.
 func FromObjects(application *unstructured.Unstructured, objects []*unstructured.Unstructured) (*State, error) {
-	app, err := kube.AsApplication(application)
+	app, _, err := decode.Unstructured(application)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -33,6 +34,9 @@ type State struct {
 	// HasUnknownFields is set if the spec has fields that this plugin does not know. The plugin then cannot check
 	// whether the spec is applied.
 	HasUnknownFields bool
+	// Incomplete names the fields that App lacks, because they are unknown or their values cannot be read. A command that
+	// needs the whole spec fails with it, and any other shows it as a warning.
+	Incomplete error
 	// Unreadable holds the error for each child that could not be read, and so may or may not exist.
 	Unreadable map[appobject.ID]error
 	// ReplicaSets and Pods belong to the Deployment. ReadPods and ReadAllPods set them.
@@ -59,26 +63,38 @@ type State struct {
 // Of builds the state of an Application. The function live returns the live object of a child, or nil if it does not
 // exist.
 func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstructured.Unstructured, error)) (*State, error) {
-	app, err := kube.AsApplication(application)
+	app, unread, err := decode.Unstructured(application)
 	if err != nil {
 		return nil, err
 	}
-	content := map[string]any{"spec": application.Object["spec"]}
-	newer := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(content, &v1alpha1.Application{}, true)
-	s := &State{App: app, Application: application, HasUnknownFields: newer != nil, Unreadable: map[appobject.ID]error{}}
+	s := &State{
+		App: app, Application: application, Incomplete: kube.UnreadError(app, unread), Unreadable: map[appobject.ID]error{},
+		HasUnknownFields: slices.ContainsFunc(unread, func(f decode.Field) bool { return f.Unknown }),
+	}
+	isMalformed := kube.HasMalformed(unread)
+	if isMalformed {
+		s.Invalid = s.Incomplete
+	}
 	for _, object := range children.Objects {
+		if object == appobject.Service && unread.Has("spec.serviceName") {
+			s.Unreadable[object] = s.Incomplete
+			continue
+		}
 		liveObject, err := live(object)
 		if err != nil && !isDispensable(err, app, object) {
 			s.Unreadable[object] = err
 			continue
 		}
-		child, err := children.New(app, object, liveObject)
-		if errors.As(err, new(*partial.InvalidError)) {
-			s.Invalid, err = err, nil
-			child = &children.Child{Object: object, App: app, Live: liveObject}
-		}
-		if err != nil {
-			return nil, err
+		child := &children.Child{Object: object, App: app, Live: liveObject}
+		if !isMalformed {
+			switch planned, err := children.New(app, object, liveObject); {
+			case errors.As(err, new(*partial.InvalidError)):
+				s.Invalid = err
+			case err != nil:
+				return nil, err
+			default:
+				child = planned
+			}
 		}
 		if child.Intent != nil || child.Live != nil {
 			s.Children = append(s.Children, child)
