@@ -55,6 +55,12 @@ func (s *schemaDiff) compareProperties(path string, was, is *apiextensionsv1.JSO
 			s.add(path+"."+name, "was removed")
 		}
 	}
+	for _, name := range sortedKeys(is.Properties) {
+		// The API server would add the field to every stored object, and an older operator stops at a spec with an unknown field.
+		if _, existed := was.Properties[name]; !existed && is.Properties[name].Default != nil && isInSpec(path) {
+			s.add(path+"."+name, "is new and has a default, so an older operator would not reconcile stored objects")
+		}
+	}
 	for _, name := range is.Required {
 		if !slices.Contains(was.Required, name) && is.Properties[name].Default == nil {
 			s.add(path+"."+name, "is newly required")
@@ -175,6 +181,12 @@ func (s *schemaDiff) compareRules(path string, was, is *apiextensionsv1.JSONSche
 			s.add(path, "the rule %q is new", rule)
 		}
 	}
+}
+
+// isInSpec reports whether a path, which begins with the version, is that of the spec or of a field in it.
+func isInSpec(path string) bool {
+	_, field, _ := strings.Cut(path, ".")
+	return field == "spec" || strings.HasPrefix(field, "spec.")
 }
 
 // allowsAny reports whether the schema preserves unknown fields.
