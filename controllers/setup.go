@@ -242,10 +242,6 @@ func SetupWarnings(mgr ctrl.Manager, options Options) error {
 	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("registering the kinds of the children: %w", err)
 	}
-	mgr, err := stored.ForWebhook(mgr)
-	if err != nil {
-		return err
-	}
 	return webhook.SetupWithAccount(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
 }
 

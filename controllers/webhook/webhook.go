@@ -22,6 +22,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/status"
+	"mycompany.io/application-operator/controllers/internal/stored"
 )
 
 // Setup registers the validating webhook with mgr. LegacyManagers are the field managers whose Update entries the operator
@@ -32,6 +33,10 @@ func Setup(mgr ctrl.Manager, legacyManagers []string) error {
 
 // SetupWithAccount is Setup, and also warns about a spec that uses the operator's ServiceAccount.
 func SetupWithAccount(mgr ctrl.Manager, legacyManagers []string, account client.ObjectKey) error {
+	mgr, err := stored.ForWebhook(mgr)
+	if err != nil {
+		return err
+	}
 	return ctrl.NewWebhookManagedBy(mgr, &v1alpha1.Application{}).WithValidator(&warner{
 		cache:          mgr.GetCache(),
 		childTypes:     schemas.NewTypeConverter(mgr.GetScheme()),
