@@ -150,7 +150,7 @@ func memoryFor(r *Reconciler, app *v1alpha1.Application) *memory {
 // desiredBy returns the desired state of the children of app.
 func desiredBy(t testing.TB, r *Reconciler, app *v1alpha1.Application) *child.Desired {
 	t.Helper()
-	want, err := r.Intents.For(app)
+	want, err := r.Intents.Build(app)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -93,7 +93,7 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	if !app.DeletionTimestamp.IsZero() {
 		return r.finalize(ctx, writeCtx, app, mem)
 	}
-	want, err := r.Intents.For(app)
+	want, err := r.Intents.Build(app)
 	if err != nil {
 		return err
 	}

@@ -34,7 +34,7 @@ type Intents struct {
 	ServiceAccount types.NamespacedName
 }
 
-func (i *Intents) build(app *v1alpha1.Application) (map[desired.ID]*ownership.Intent, error) {
+func (i *Intents) compute(app *v1alpha1.Application) (map[desired.ID]*ownership.Intent, error) {
 	intents, err := desired.Build(i.Types, app)
 	if err != nil {
 		return nil, err
@@ -51,8 +51,9 @@ type Desired struct {
 	intents func() (map[desired.ID]*ownership.Intent, error)
 }
 
-// For returns the desired state of an Application.
-func (i *Intents) For(app *v1alpha1.Application) (*Desired, error) {
+// Build is the first stage. It returns the desired state of an Application's children: apply configurations with only
+// the fields that the operator owns. They are computed when a later stage first needs them.
+func (i *Intents) Build(app *v1alpha1.Application) (*Desired, error) {
 	spec := app.Spec
 	spec.Replicas, spec.Paused = nil, false
 	// status.mutationDigest stores this digest, so its input must stay the same across releases.
@@ -69,7 +70,7 @@ func (i *Intents) For(app *v1alpha1.Application) (*Desired, error) {
 		spec:     sha256.Sum256(strconv.AppendInt(unscaled[:], int64(ptr.Deref(app.Spec.Replicas, -1)), 10)),
 		unscaled: unscaled,
 		large:    len(encoded) > largeSpec,
-		intents:  sync.OnceValues(func() (map[desired.ID]*ownership.Intent, error) { return i.build(app) }),
+		intents:  sync.OnceValues(func() (map[desired.ID]*ownership.Intent, error) { return i.compute(app) }),
 	}, nil
 }
 

@@ -15,7 +15,7 @@ func desiredOf(t *testing.T, change func(*v1alpha1.Application)) *Desired {
 	t.Helper()
 	app := fixture.App()
 	change(app)
-	want, err := (&Intents{Types: applyconfigurations.NewTypeConverter(scheme.Scheme)}).For(app)
+	want, err := (&Intents{Types: applyconfigurations.NewTypeConverter(scheme.Scheme)}).Build(app)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Read is the first stage. It reads the live children, and returns the set that the other stages work on. The only error is a
+// Read reads the live children, and returns the set that the other stages work on. The only error is a
 // *pace.ThrottledError, while an oversized child waits for its turn.
 func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) (*Set, error) {
 	set := s.newSet(ctx, app, want, mem)

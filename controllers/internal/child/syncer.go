@@ -1,5 +1,5 @@
-// Package child takes the children of one Application through the stages of a reconcile: read, migrate, plan, apply. It also prunes and
-// orphans them. Package ssa sends the applies.
+// Package child takes the children of one Application through the stages of a reconcile: build, read, migrate, plan, apply. It also
+// prunes and orphans them. Package ssa sends the applies.
 package child
 
 import (
