@@ -30,9 +30,10 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Long: `Edit the Application's spec so that it yields the pod template of one of the Deployment's ReplicaSets: its containers, ports,
 volumes, labels and annotations. Unlike "kubectl rollout undo", this causes no conflict with the operator.
 
-The default is the newest revision that has worked, or still has available pods, and that differs from the spec. Values that admission
-added and fields that only other managers own are skipped. The command shows status.history, previews the change, and asks for
-confirmation. It exits with 1 if there is no such revision, if no spec can express it, or if the Service would not reach its pods.
+The default is the newest revision that has rolled out and differs from the spec, or else, with a warning, one that is older than
+status.history. It is never one whose pods are failing, or whose rollout stalled. Values that admission added and fields that only
+other managers own are skipped. The command shows status.history, previews the change, and asks for confirmation.
+It exits with 1 if there is no such revision, if no spec can express it, or if the Service would not reach its pods.
 The next apply of your file, client-side or server-side, undoes the rollback.
 
 For related tasks, use kubectl on the Deployment:

@@ -32,16 +32,17 @@ type candidate struct {
 	number     int64
 }
 
-func (c candidate) hasPods() bool { return c.replicaSet.Status.AvailableReplicas > 0 }
-
 // planFor plans the rollback to the revision with a number, or to the default revision for 0.
 func (r *request) planFor(number int64) (*Plan, error) {
 	app := r.state.App
 	if number == 0 {
 		p, err := r.planForDefault()
-		if err == nil && len(app.Status.History) == 0 {
-			p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked%s",
-				app.Name, p.number, failingPods(p.ReplicaSet))
+		switch {
+		case err != nil:
+		case len(app.Status.History) == 0:
+			p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked", app.Name, p.number)
+		case StandingOf(r.state, p.ReplicaSet) == Unknown:
+			p.warn("revision %d is older than status.history, so it is not known whether it worked", p.number)
 		}
 		return p, err
 	}
@@ -51,28 +52,27 @@ func (r *request) planFor(number int64) (*Plan, error) {
 			app.Name, number, HistoryCommand(r.target, app.Name))
 	}
 	p, err := r.restore(c)
-	if _, worked := revision.Recorded(app, c.replicaSet); err == nil && len(app.Status.History) > 0 && !worked && !c.hasPods() {
+	switch standing := StandingOf(r.state, c.replicaSet); {
+	case err != nil:
+	case standing == Failing:
+		p.warn("the pods of revision %d are failing", number)
+	case standing != Served && len(app.Status.History) > 0:
 		p.warn("revision %d is not in status.history, so it may never have rolled out", number)
 	}
 	return p, err
 }
 
-// failingPods returns a warning to append if a ReplicaSet has pods and none of them is available.
-func failingPods(replicaSet *appsv1.ReplicaSet) string {
-	if replicaSet.Status.Replicas == 0 || replicaSet.Status.AvailableReplicas > 0 {
-		return ""
-	}
-	return ". None of its pods is available, so it may fail too"
-}
-
-// planForDefault plans the rollback to the first candidate whose restoration changes the spec. If that revision cannot be
+// planForDefault plans the rollback to the best revision whose restoration changes the spec. If that revision cannot be
 // restored, it fails: returning to an even older release is the user's decision.
 func (r *request) planForDefault() (*Plan, error) {
-	app, all := r.state.App, r.candidates()
+	app, all := r.state.App, Rank(r.state)
 	if !isApplied(app) {
 		// If the spec has rolled out before, the last change was not a release but a hotfix, which no edit of the spec undoes.
 		for _, c := range all {
-			if p, err := r.restore(c); err == nil && len(p.Steps) == 0 && !p.skipsDesired {
+			if c.Standing == Unknown && len(app.Status.History) > 0 {
+				break
+			}
+			if p, err := r.restore(candidate{c.ReplicaSet, c.Number}); err == nil && len(p.Steps) == 0 && !p.skipsDesired {
 				if err := r.hotfixError(p); err != nil {
 					return nil, err
 				}
@@ -81,7 +81,7 @@ func (r *request) planForDefault() (*Plan, error) {
 	}
 	var hotfix error
 	for _, c := range all {
-		p, err := r.restore(c)
+		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
 		if err != nil || len(p.Steps) > 0 {
 			return p, err
 		}
@@ -95,34 +95,8 @@ func (r *request) planForDefault() (*Plan, error) {
 	if len(r.state.ReplicaSets) <= 1 {
 		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision. Correct the spec instead", app.Name)
 	}
-	missing := "earlier revision that differs from the spec"
-	if len(app.Status.History) > 0 {
-		missing = "earlier revision that has worked and differs from the spec"
-	}
-	return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no %s. To choose one with --to-revision, list the revisions:\n  %s",
-		app.Name, missing, HistoryCommand(r.target, app.Name))
-}
-
-// candidates returns the revisions that have worked or have available pods, the newest first. Without a history it returns
-// all revisions, those with available pods first.
-func (r *request) candidates() []candidate {
-	var known, unknown []candidate
-	for i := range r.state.ReplicaSets {
-		c := candidate{&r.state.ReplicaSets[i], revision.Number(&r.state.ReplicaSets[i])}
-		switch recorded, worked := revision.Recorded(r.state.App, c.replicaSet); {
-		case c.number == 0:
-		case c.hasPods():
-			known = append(known, c)
-		case worked:
-			known = append(known, candidate{c.replicaSet, recorded.Number})
-		case len(r.state.App.Status.History) == 0:
-			unknown = append(unknown, c)
-		}
-	}
-	newestFirst := func(a, b candidate) int { return cmp.Compare(b.number, a.number) }
-	slices.SortFunc(known, newestFirst)
-	slices.SortFunc(unknown, newestFirst)
-	return append(known, unknown...)
+	return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision that has worked, is not failing, and differs from the spec. "+
+		"To choose one with --to-revision, list the revisions:\n  %s", app.Name, HistoryCommand(r.target, app.Name))
 }
 
 // hotfixError returns an error if a plan has no steps only because other managers have overwritten fields of the spec.

@@ -1,10 +1,11 @@
 // Package rollback plans how to restore the pod template of an earlier revision through the spec of an Application.
 //
-// It chooses a revision (choose.go), selects those of its values that belong into the spec (target.go), edits the spec until
+// It chooses a revision (rank.go, choose.go), selects those of its values that belong into the spec (target.go), edits the spec until
 // the operator builds exactly these values from it (express.go), and checks that the Service still reaches the pods (service.go).
 package rollback
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -12,7 +13,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
@@ -66,8 +66,8 @@ type Difference struct {
 	Reason string
 }
 
-// NewPlan reads the Deployment's ReplicaSets into the state, and plans the rollback to a revision. 0 chooses the newest
-// revision that has worked or has available pods, and whose restoration changes the spec; it is an error if there is none.
+// NewPlan reads the Deployment's ReplicaSets and pods into the state, and plans the rollback to a revision. 0 chooses the
+// first revision of Rank whose restoration changes the spec; it is an error if there is none.
 // The target is for the commands that errors suggest.
 func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, target shell.Target) (*Plan, error) {
 	name := s.App.Name
@@ -82,8 +82,9 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 		return nil, fmt.Errorf("cannot roll back Application %s: it controls no Deployment. See why:\n  %s",
 			name, target.Kubectl("application", "status", name))
 	}
-	if err := readReplicaSets(ctx, c, s); err != nil {
-		return nil, err
+	// The permission to list pods is optional.
+	if err := s.ReadPods(ctx, c); err != nil && (s.ReplicaSetsErr != nil || s.PodsErr == nil) {
+		return nil, cmp.Or(s.ReplicaSetsErr, err)
 	}
 	child, err := s.Child(appobject.Deployment)
 	if err != nil {
@@ -91,21 +92,6 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 	}
 	readSchema := sync.OnceValues(func() (*crd.Schema, error) { return crd.Read(c) })
 	return (&request{state: s, child: child, readSchema: readSchema, target: target}).planFor(number)
-}
-
-// readReplicaSets reads the Deployment's ReplicaSets into the state. Unlike State.ReadPods, it needs no permission to
-// list pods.
-func readReplicaSets(ctx context.Context, c *kube.Client, s *state.State) error {
-	selector, err := metav1.LabelSelectorAsSelector(s.Deployment.Spec.Selector)
-	if err != nil {
-		return err
-	}
-	list := &appsv1.ReplicaSetList{}
-	if err := c.List(ctx, list, client.InNamespace(c.Namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return err
-	}
-	s.ReplicaSets = state.ControlledBy(s.Deployment, list.Items)
-	return nil
 }
 
 // Revision returns the number of the revision to restore.

@@ -13,6 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -48,8 +49,9 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 			"wait", "--for=condition=Ready", application)
 	case !r.InSync:
 		return do("see the pending changes, and whether the API server accepts them", "application", "diff", name)
-	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas:
-		return do("correct the spec, or return to the revision whose pods still run", "application", "rollback", name)
+	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas &&
+		(s.ReplicaSetsErr != nil || rollback.HasEarlierRevision(s)):
+		return do("correct the spec, or return to an earlier revision", "application", "rollback", name)
 	case len(r.Pods) > 0 && r.Pods[0].logs != nil:
 		return do("see why the container terminated", r.Pods[0].logs...)
 	case len(r.Pods) > 0 && r.Pods[0].Reason == notReady:

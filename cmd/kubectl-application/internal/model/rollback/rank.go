@@ -1,0 +1,131 @@
+package rollback
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// Standing is what is known about the health of a revision. A rollback prefers the lower values.
+type Standing int
+
+const (
+	// Served means that the revision has rolled out completely.
+	Served Standing = iota
+	// Unknown means that status.history does not reach back to the revision. A rollback to it gives a warning.
+	Unknown
+	// Incomplete means that the revision never started, or stalled halfway. Only --to-revision restores it.
+	Incomplete
+	// Failing means that the revision's pods are failing now, even if it has served. Only --to-revision restores it.
+	Failing
+)
+
+// shortRun is the longest run after which an exit suggests a crash loop. The kubelet resets its back-off after that time.
+const shortRun = 10 * time.Minute
+
+// Ranked is a ReplicaSet with its standing.
+type Ranked struct {
+	ReplicaSet *appsv1.ReplicaSet
+	// Number is the revision under which the ReplicaSet last ran. It has a higher one if it was reused since.
+	Number   int64
+	Standing Standing
+}
+
+// Rank returns the revisions that a rollback may choose by default, the best first: those that served, and then the unknown
+// ones, each from the newest. An unknown revision with available pods precedes those without. The current revision is
+// included, because the spec may not have reached the Deployment.
+//
+// This is the only ranking: the commands rollback, wait and status all use it.
+func Rank(s *state.State) (ranked []Ranked) {
+	for i := range s.ReplicaSets {
+		rs := &s.ReplicaSets[i]
+		r := Ranked{ReplicaSet: rs, Number: revision.Number(rs), Standing: StandingOf(s, rs)}
+		if r.Number == 0 || r.Standing > Unknown {
+			continue
+		}
+		if entry, isRecorded := revision.Recorded(s.App, rs); isRecorded && !hasAvailablePods(rs) {
+			r.Number = entry.Number
+		}
+		ranked = append(ranked, r)
+	}
+	idleness := func(r Ranked) int {
+		if r.Standing == Unknown && !hasAvailablePods(r.ReplicaSet) {
+			return 1
+		}
+		return 0
+	}
+	slices.SortFunc(ranked, func(a, b Ranked) int {
+		return cmp.Or(cmp.Compare(a.Standing, b.Standing), cmp.Compare(idleness(a), idleness(b)), cmp.Compare(b.Number, a.Number))
+	})
+	return ranked
+}
+
+// HasEarlierRevision reports whether Rank offers a revision other than the current one.
+func HasEarlierRevision(s *state.State) bool {
+	current := revision.Current(s.Deployment, s.ReplicaSets)
+	return slices.ContainsFunc(Rank(s), func(r Ranked) bool { return r.ReplicaSet != current })
+}
+
+// StandingOf judges one of the Deployment's ReplicaSets. The cases are ordered by the strength of their evidence.
+func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
+	number, history := revision.Number(rs), s.App.Status.History
+	_, isRecorded := revision.Recorded(s.App, rs)
+	switch {
+	case isFailing(s, rs):
+		return Failing
+	case isRecorded:
+		return Served
+	case slices.ContainsFunc(s.ReplicaSets, func(other appsv1.ReplicaSet) bool {
+		return revision.Number(&other) < number && hasAvailablePods(&other)
+	}):
+		return Incomplete // it has not replaced its predecessor
+	case rs.Status.AvailableReplicas >= max(ptr.Deref(s.Deployment.Spec.Replicas, 1), 1):
+		return Served // the operator records a revision only with its next write
+	case len(history) > 0 && number > history[0].Number, rs.Status.Replicas > 0 && !hasAvailablePods(rs):
+		return Incomplete
+	}
+	return Unknown
+}
+
+func hasAvailablePods(rs *appsv1.ReplicaSet) bool { return rs.Status.AvailableReplicas > 0 }
+
+// isFailing reports whether a ReplicaSet has more pods with a failing container than healthy ones. Thus neither one bad pod
+// among many, nor a lost or full node, counts against a revision. If its pods cannot be listed, its status decides.
+func isFailing(s *state.State, rs *appsv1.ReplicaSet) bool {
+	if s.PodsErr != nil {
+		return rs.Status.Replicas > 0 && rs.Status.ReadyReplicas == 0
+	}
+	balance := 0
+	for i := range s.Pods {
+		if pod := &s.Pods[i]; metav1.IsControlledBy(pod, rs) && pod.DeletionTimestamp == nil && !podhealth.HasEnded(pod) {
+			balance += healthOf(pod, s.PodsReadAt)
+		}
+	}
+	return balance < 0
+}
+
+// healthOf returns -1 for a pod with a failing container, 1 for a healthy pod, and 0 for any other, such as one that is starting.
+func healthOf(pod *corev1.Pod, now time.Time) int {
+	findings := podhealth.Inspect(pod, now)
+	switch {
+	case slices.ContainsFunc(findings, func(f podhealth.Finding) bool {
+		// A container in a crash loop is ready between its exits.
+		return f.Container != nil && (f.Failing || f.Exit != nil && f.Summary != "" && f.Exit.FinishedAt.Sub(f.Exit.StartedAt.Time) < shortRun)
+	}):
+		return -1
+	case slices.ContainsFunc(findings, func(f podhealth.Finding) bool { return f.Summary != "" }):
+		return 0
+	case slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue }):
+		return 1
+	}
+	return 0
+}
