@@ -368,8 +368,33 @@ func TestRollbackRefusesRevisionThatWouldNotWork(t *testing.T) {
 			if c.change != nil {
 				c.change(&old.Spec.Template)
 			}
-			_, err := world{spec: c.spec}.request(t).restore(candidate{old, 1})
+			r := world{spec: c.spec}.request(t)
+			r.state.ReplicaSets = []appsv1.ReplicaSet{*old, *revisionOf(t, 2, c.spec, "")}
+			r.state.ReplicaSets[1].Status.AvailableReplicas = 1
+			_, err := r.restore(candidate{old, 1})
 			checkError(t, err, c.want)
+		})
+	}
+}
+
+func TestRollbackOnlyWarnsIfTheServiceLosesNoPods(t *testing.T) {
+	const old = "image: old, expose: ClusterIP, port: 80"
+	withMetrics := inPartial("ports: [{name: metrics, containerPort: 9100}]")
+	for name, c := range map[string]struct{ added, want string }{
+		"named target":   {withMetrics + ", service: {spec: {ports: [{name: m, port: 81, targetPort: metrics}]}}", "port metrics, which revision 1 lacks"},
+		"numeric target": {withMetrics + ", service: {spec: {ports: [{name: m, port: 9100}]}}", "port 9100, which revision 1 lacks"},
+		"selector":       {"podLabels: {v: '2'}, service: {spec: {selector: {v: '2'}}}", "reaches no pod"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			failed := "image: new, expose: ClusterIP, port: 80, " + c.added
+			r := world{spec: failed}.request(t)
+			r.state.ReplicaSets = []appsv1.ReplicaSet{*revisionOf(t, 1, old, ""), *revisionOf(t, 2, failed, "")}
+			r.state.ReplicaSets[0].Status.AvailableReplicas = 1
+			p, err := r.restore(candidate{&r.state.ReplicaSets[0], 1})
+			must(t, err)
+			if !slices.EqualFunc(p.Warnings, []string{c.want}, strings.Contains) {
+				t.Errorf("warnings are %q, want %q", p.Warnings, c.want)
+			}
 		})
 	}
 }

@@ -23,7 +23,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// checkService fails if the Service would miss the restored pods. That covers the route, which leads to a port of the Service.
+// checkService fails if the rollback would take its pods from a port of the Service that works. If the Service would miss the restored
+// pods where it reaches none now, it only warns. That covers the route, which leads to a port of the Service.
 func (p *Plan) checkService() error {
 	child, err := p.State.Child(appobject.Service)
 	if err != nil || child.Intent == nil {
@@ -41,46 +42,64 @@ func (p *Plan) checkService() error {
 		return err
 	}
 	restored, current := p.restoredPods(), []*corev1.PodTemplateSpec{&desired.Spec.Template, &p.State.Deployment.Spec.Template}
+	serving := p.servingPods(service)
 	if !reach.Selects(&service.Spec, restored) {
 		if !slices.ContainsFunc(current, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
 			return nil // the Service is meant for other pods
 		}
-		return fmt.Errorf("%s does not match the revision's pod labels: change the selector first",
-			p.serviceField(service, fieldpath.MakePathOrDie("spec", "selector")))
+		selector := p.serviceField(service, fieldpath.MakePathOrDie("spec", "selector"))
+		if len(serving) > 0 {
+			return fmt.Errorf("%s does not match the revision's pod labels: change the selector first", selector)
+		}
+		p.warn("%s does not match the pod labels of revision %d, so the Service reaches no pod until you change its selector", selector, p.number)
 	}
 	if before, after := p.State.App.ServicePort(), child.App.ServicePort(); before != nil && after != nil && *before != *after {
 		p.warn("the port of Service %s changes from %d to %d, because it follows spec.port: set spec.servicePort to keep it",
 			service.Name, *before, *after)
 	}
-	return p.checkPorts(service, restored, current)
+	return p.checkPorts(service, restored, current, serving)
 }
 
-func (p *Plan) checkPorts(service *corev1.Service, restored *corev1.PodTemplateSpec, current []*corev1.PodTemplateSpec) error {
-	missed := reach.WithoutTarget(&service.Spec, restored)
+// servingPods returns the templates of the pods that a Service reaches now, except for those of a failing revision.
+func (p *Plan) servingPods(service *corev1.Service) (serving []*corev1.PodTemplateSpec) {
+	for i := range p.State.ReplicaSets {
+		if rs := &p.State.ReplicaSets[i]; hasAvailablePods(rs) && !isFailing(p.State, rs) && reach.Selects(&service.Spec, &rs.Spec.Template) {
+			serving = append(serving, &rs.Spec.Template)
+		}
+	}
+	return serving
+}
+
+func (p *Plan) checkPorts(service *corev1.Service, restored *corev1.PodTemplateSpec, current, serving []*corev1.PodTemplateSpec) error {
 	for _, port := range service.Spec.Ports {
-		number := cmp.Or(port.TargetPort.IntVal, port.Port)
-		declares := func(pods *corev1.PodTemplateSpec) bool {
-			return slices.ContainsFunc(slices.Concat(pods.Spec.Containers, pods.Spec.InitContainers), func(c corev1.Container) bool {
-				return slices.ContainsFunc(c.Ports, func(declared corev1.ContainerPort) bool { return declared.ContainerPort == number })
-			})
+		if port.TargetPort.Type == intstr.Int {
+			port.TargetPort.IntVal = cmp.Or(port.TargetPort.IntVal, port.Port)
 		}
+		declares := func(pods *corev1.PodTemplateSpec) bool { return declaresTarget(pods, port) }
+		name := p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", portKey("port", port.Port, port.Protocol)))
+		target := printable.Text(port.TargetPort.String())
 		switch {
-		case port.TargetPort.Type == intstr.String, declares(restored):
-		case slices.ContainsFunc(current, declares):
-			port.TargetPort = intstr.FromInt32(number)
-			missed = append(missed, port)
+		case declares(restored):
+		case slices.ContainsFunc(serving, declares):
+			return fmt.Errorf("%s targets the container port %s, which the revision lacks: change its targetPort or remove the port first", name, target)
+		case port.TargetPort.Type == intstr.String, slices.ContainsFunc(current, declares):
+			p.warn("%s targets the container port %s, which revision %d lacks: change its targetPort or remove the port", name, target, p.number)
 		default: // containers need not declare their ports
-			p.warn("port %d of Service %s targets port %d, which no container declares: check that revision %d listens on it",
-				port.Port, service.Name, number, p.number)
+			p.warn("port %d of Service %s targets port %s, which no container declares: check that revision %d listens on it",
+				port.Port, service.Name, target, p.number)
 		}
 	}
-	if len(missed) == 0 {
-		return nil
+	return nil
+}
+
+// declaresTarget reports whether a container declares the targetPort of a Service's port.
+func declaresTarget(pods *corev1.PodTemplateSpec, port corev1.ServicePort) bool {
+	if port.TargetPort.Type == intstr.String {
+		return len(reach.WithoutTarget(&corev1.ServiceSpec{Ports: []corev1.ServicePort{port}}, pods)) == 0
 	}
-	port := missed[0]
-	key := portKey("port", port.Port, port.Protocol)
-	return fmt.Errorf("%s targets the container port %s, which the revision lacks: change its targetPort or remove the port first",
-		p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", key)), printable.Text(port.TargetPort.String()))
+	return slices.ContainsFunc(slices.Concat(pods.Spec.Containers, pods.Spec.InitContainers), func(c corev1.Container) bool {
+		return slices.ContainsFunc(c.Ports, func(declared corev1.ContainerPort) bool { return declared.ContainerPort == port.TargetPort.IntVal })
+	})
 }
 
 func portKey(name string, number int32, protocol corev1.Protocol) *value.FieldList {
