@@ -123,6 +123,21 @@ func sameQuantity(path string, want, got any) bool {
 }
 
 // Fields that a Service retains from an earlier type are omitted, but the address of a LoadBalancer Service is kept.
+func TestPodTemplateHashIsImportedOnlyForTheSelector(t *testing.T) {
+	for selector, want := range map[string]bool{"app: web": false, "app: web, pod-template-hash: abc": true} {
+		deployment, _ := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {`+selector+`}},
+			template: {metadata: {labels: {app: web, pod-template-hash: abc}}, spec: {containers: [{name: app, image: a}]}}}}`)
+		result, err := FromChildren(ShortForm, nil, types, deployment, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		document, err := result.YAML()
+		if err != nil || strings.Contains(string(document), "pod-template-hash") != want {
+			t.Errorf("with the selector %s, got the error %v and:\n%s", selector, err, document)
+		}
+	}
+}
+
 func TestIneffectiveServiceFieldsAreOmitted(t *testing.T) {
 	for kind, want := range map[string]string{"NodePort": "", "LoadBalancer": `{"spec":{"loadBalancerIP":"192.0.2.1"}}`} {
 		deployment, service := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},

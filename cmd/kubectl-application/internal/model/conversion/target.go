@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -107,6 +108,7 @@ func (c *converter) annotations(all map[string]string) map[string]any {
 func (c *converter) cleanDeployment(content map[string]any) {
 	// A pod template has no creation time, but Go clients write the field as null.
 	unstructured.RemoveNestedField(content, "spec", "template", "metadata", "creationTimestamp")
+	omitTemplateHash(content)
 	pod, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "template", "spec")
 	spec, _ := pod.(map[string]any)
 	if spec["serviceAccount"] == spec["serviceAccountName"] {
@@ -115,6 +117,16 @@ func (c *converter) cleanDeployment(content map[string]any) {
 	for _, container := range slices.Concat(items(spec["initContainers"]), items(spec["containers"])) {
 		withoutProtocol(items(container["ports"]))
 		c.omitReloaderVariables(container)
+	}
+}
+
+// omitTemplateHash removes the pod label that the Deployment controller overwrites, unless the selector needs it.
+func omitTemplateHash(deployment map[string]any) {
+	const label = appsv1.DefaultDeploymentUniqueLabelKey
+	_, isSelected, _ := unstructured.NestedString(deployment, "spec", "selector", "matchLabels", label)
+	expressions, _, _ := unstructured.NestedFieldNoCopy(deployment, "spec", "selector", "matchExpressions")
+	if !isSelected && !slices.ContainsFunc(items(expressions), func(e map[string]any) bool { return e["key"] == label }) {
+		unstructured.RemoveNestedField(deployment, "spec", "template", "metadata", "labels", label)
 	}
 }
 

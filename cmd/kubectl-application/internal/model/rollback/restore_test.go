@@ -252,6 +252,10 @@ func TestRollbackLeavesOutValuesThatAreNotFromASpec(t *testing.T) {
 			more: "spec: {dnsPolicy: ClusterFirst, restartPolicy: Always, securityContext: {}, serviceAccount: s, terminationGracePeriodSeconds: 30, " +
 				"volumes: [{name: v, configMap: {defaultMode: 420}}], initContainers: [{name: i, imagePullPolicy: Always, terminationMessagePolicy: File}]}",
 		},
+		"label that the Deployment controller overwrites": {
+			world: world{spec: "image: new, podLabels: {pod-template-hash: abc}"}, old: "image: old", more: "metadata: {labels: {pod-template-hash: 6d4cf56db6}}",
+			want: "image: old, podLabels: {pod-template-hash: abc}",
+		},
 		"default pull policy": {world: world{spec: "image: 'a:2', imagePullPolicy: Never"}, old: "image: 'a:1'", more: inMain("imagePullPolicy: IfNotPresent")},
 		"pull policy that was the default of an earlier tag": {
 			world: world{spec: "image: 'a:2', imagePullPolicy: Never"}, old: "image: 'a:1'", more: inMain("imagePullPolicy: Always"), want: "image: 'a:1', imagePullPolicy: Always",
@@ -438,6 +442,7 @@ func TestRollbackChoosesNewestRevisionThatWorked(t *testing.T) {
 		"newest that worked":                   {history: []int64{1, 2, 3}, want: 2},
 		"revision with pods outside a history": {history: []int64{1}, available: [3]int32{0, 1, 0}, want: 2},
 		"revision before a restart":            {images: []string{"v1", "v3", "v3"}, history: []int64{1, 2, 3}, want: 1},
+		"pod-template-hash in the spec":        {world: world{spec: "image: v3, podLabels: {pod-template-hash: abc}"}, history: []int64{1, 2, 3}, want: 2},
 		"deleted ReplicaSet":                   {history: []int64{1, 7}, want: 1},
 		"reused ReplicaSet":                    {former: "5,7", history: []int64{1, 7}, want: 7},
 		"nothing else worked":                  {images: []string{"v3", "v2", "v3"}, history: []int64{1, 3}, fails: "no earlier revision that has worked"},

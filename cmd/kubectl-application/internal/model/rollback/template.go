@@ -3,6 +3,7 @@ package rollback
 import (
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -37,6 +38,8 @@ func templateOf(deployment map[string]any) template {
 		pod["serviceAccountName"] = alias
 	}
 	delete(pod, "serviceAccount")
+	// The Deployment controller overwrites this label, so a ReplicaSet does not tell whether the Deployment had it.
+	delete(fieldsOf(t.at(labelsPath)), appsv1.DefaultDeploymentUniqueLabelKey)
 	return t
 }
 
