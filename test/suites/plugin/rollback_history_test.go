@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // podChoices are the parts of a generated spec that reach the pod template. Different choices give different templates.
@@ -228,6 +229,9 @@ func templateOfSpec(ctx context.Context) corev1.PodTemplateSpec {
 
 var _ = DescribeTable("A rollback restores the last pod template that worked in a random history of releases", withControllers,
 	func(ctx SpecContext, seed uint64) {
+		for _, name := range []string{"c-1", "c-2"} {
+			Expect(env.Client.Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})).To(Succeed())
+		}
 		h := newReleaseHistory(seed)
 		h.editFile("a")
 		h.release(ctx)

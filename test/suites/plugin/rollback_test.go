@@ -135,6 +135,7 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 			awaitHistory(ctx)
 		}
 		Expect(env.Client.Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "old"}})).To(Succeed())
+		kubectlSucceedsHere(ctx, "create", "configmap", "old")
 		apply(before, first)
 		firstSpec, firstDeployment := theApplication(ctx).Spec, theDeployment(ctx)
 		apply(before, second)
@@ -212,13 +213,30 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "patch"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"replicasets"}, Verbs: []string{"list"}})
-		releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080, podLabels: {a: b}, "+exposed+"}")
+		releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080, podLabels: {a: b}, envFrom: [{secretRef: {name: keys}}], "+exposed+"}")
 		deployment := theDeployment(ctx)
 		releaseRevision(ctx, "{image: 'a:2', port: 9090, "+exposed+"}")
 		Eventually(ctx, func(ctx context.Context) int {
 			return kubectl(ctx, "", "auth", "can-i", "list", "replicasets", "--as=releaser", "--namespace="+namespace).code
 		}).Should(BeZero())
+		Expect(plugin(ctx, "rollback", "web", "--dry-run=client", "--as=releaser").stderr).To(ContainSubstring("was not checked: Secret keys"))
 		expectRollbackToFirstRevision(ctx, deployment, "--as=releaser")
+	})
+
+	It("refuses a revision whose ConfigMap was deleted, unless the user names it", func(ctx SpecContext) {
+		kubectlSucceedsHere(ctx, "create", "configmap", "old")
+		releaseWorkingRevision(ctx, "{image: 'a:1', envFrom: [{configMapRef: {name: old}}, {secretRef: {name: extra, optional: true}}]}")
+		releaseWorkingRevision(ctx, "{image: 'a:2'}")
+		Expect(succeeds(ctx, "rollback", "web", "--dry-run=client")).To(ContainSubstring("to revision 1 "))
+		kubectlSucceedsHere(ctx, "delete", "configmap", "old")
+
+		r := plugin(ctx, "rollback", "web", "--yes")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(ContainSubstring("missing objects: ConfigMap old. "))
+		Expect(realWrites(auditStart)).To(BeEmpty())
+		r = plugin(ctx, "rollback", "web", "--to-revision=1", "--yes")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(MatchRegexp("Warning: .*ConfigMap old"))
 	})
 
 	It("refuses a revision that another manager's port of the Service would not reach", func(ctx SpecContext) {

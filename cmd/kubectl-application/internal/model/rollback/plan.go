@@ -1,7 +1,8 @@
 // Package rollback plans how to restore the pod template of an earlier revision through the spec of an Application.
 //
 // It chooses a revision (rank.go, choose.go), selects those of its values that belong into the spec (target.go), edits the spec until
-// the operator builds exactly these values from it (express.go), and checks that the Service still reaches the pods (service.go).
+// the operator builds exactly these values from it (express.go), and checks that the Service still reaches the pods (service.go)
+// and that the objects which they need exist (references.go).
 package rollback
 
 import (
@@ -91,7 +92,15 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 		return nil, err
 	}
 	readSchema := sync.OnceValues(func() (*crd.Schema, error) { return crd.Read(c) })
-	return (&request{state: s, child: child, readSchema: readSchema, target: target}).planFor(number)
+	r := &request{state: s, child: child, readSchema: readSchema, target: target}
+	p, err := r.planFor(number)
+	if err == nil && len(p.Steps) > 0 {
+		err = r.checkReferences(ctx, c, p, number != 0)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return p, nil
 }
 
 // Revision returns the number of the revision to restore.

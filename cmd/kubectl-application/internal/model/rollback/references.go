@@ -1,0 +1,151 @@
+package rollback
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+)
+
+const (
+	configMapKind = "ConfigMap"
+	secretKind    = "Secret"
+	claimKind     = "PersistentVolumeClaim"
+)
+
+// reference names an object of the core API group, in the namespace of the pods.
+type reference struct{ kind, name string }
+
+func (r reference) String() string { return r.kind + " " + printable.Text(r.name) }
+
+// missingReferences returns a phrase that names the objects without which the restored pods cannot start, or "" if all exist.
+// It reads only metadata, and warns of the objects that it cannot read.
+func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, error) {
+	next, err := p.after.Merged()
+	if err != nil {
+		return "", err
+	}
+	restored := &appsv1.Deployment{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(next.Object, restored); err != nil {
+		return "", err
+	}
+	var missing, forbidden []string
+	for _, r := range referencesOf(&restored.Spec.Template.Spec) {
+		object := &metav1.PartialObjectMetadata{}
+		object.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(r.kind))
+		switch err := c.Get(ctx, client.ObjectKey{Namespace: p.State.App.Namespace, Name: r.name}, object); {
+		case apierrors.IsNotFound(err), err == nil && r.kind == claimKind && object.DeletionTimestamp != nil: // no new pod gets such a claim
+			missing = append(missing, r.String())
+		case apierrors.IsForbidden(err):
+			forbidden = append(forbidden, r.String())
+		case err != nil:
+			p.warn("cannot check that %s exists, which revision %d needs: %s", r, p.number, printable.Text(err.Error()))
+		}
+	}
+	if len(forbidden) > 0 {
+		p.warn("revision %d needs objects that you may not get, so their existence was not checked: %s", p.number, strings.Join(forbidden, ", "))
+	}
+	return strings.Join(missing, ", "), nil
+}
+
+// checkReferences fails if the restored pods need a missing object. It only warns if the user has named the revision.
+func (r *request) checkReferences(ctx context.Context, c client.Reader, p *Plan, isNamed bool) error {
+	switch missing, err := p.missingReferences(ctx, c); {
+	case missing == "":
+		return err
+	case !isNamed:
+		return fmt.Errorf("cannot roll back Application %s to revision %d: its pods cannot start without these missing objects: %s. "+
+			"Create them, or choose a revision with --to-revision. List the revisions:\n  %s",
+			r.state.App.Name, p.number, missing, HistoryCommand(r.target, r.state.App.Name))
+	default:
+		p.warn("the pods of revision %d cannot start without these missing objects: %s", p.number, missing)
+		return nil
+	}
+}
+
+// references collects distinct references, in the order of their first use.
+type references struct {
+	all  []reference
+	seen sets.Set[reference]
+}
+
+func (r *references) add(kind, name string, isOptional *bool) {
+	if ref := (reference{kind, name}); name != "" && !ptr.Deref(isOptional, false) && !r.seen.Has(ref) {
+		r.seen.Insert(ref)
+		r.all = append(r.all, ref)
+	}
+}
+
+// referencesOf returns the objects that a pod needs to start. It can start without its imagePullSecrets, and Kubernetes creates the
+// default ServiceAccount.
+func referencesOf(pod *corev1.PodSpec) []reference {
+	r, mounted := &references{seen: sets.Set[reference]{}}, sets.Set[string]{}
+	if pod.ServiceAccountName != "default" {
+		r.add("ServiceAccount", pod.ServiceAccountName, nil)
+	}
+	containers := slices.Concat(pod.InitContainers, pod.Containers)
+	for i := range containers {
+		r.addVariables(&containers[i])
+		for _, mount := range containers[i].VolumeMounts {
+			mounted.Insert(mount.Name)
+		}
+	}
+	for i := range pod.Volumes {
+		// The scheduler waits for every claim, but the kubelet skips a volume that no container mounts.
+		if volume := &pod.Volumes[i]; volume.PersistentVolumeClaim != nil {
+			r.add(claimKind, volume.PersistentVolumeClaim.ClaimName, nil)
+		} else if mounted.Has(volume.Name) {
+			r.addVolume(volume)
+		}
+	}
+	return r.all
+}
+
+func (r *references) addVariables(container *corev1.Container) {
+	for _, source := range container.EnvFrom {
+		if from := source.ConfigMapRef; from != nil {
+			r.add(configMapKind, from.Name, from.Optional)
+		}
+		if from := source.SecretRef; from != nil {
+			r.add(secretKind, from.Name, from.Optional)
+		}
+	}
+	for _, variable := range container.Env {
+		source := ptr.Deref(variable.ValueFrom, corev1.EnvVarSource{})
+		if from := source.ConfigMapKeyRef; from != nil {
+			r.add(configMapKind, from.Name, from.Optional)
+		}
+		if from := source.SecretKeyRef; from != nil {
+			r.add(secretKind, from.Name, from.Optional)
+		}
+	}
+}
+
+func (r *references) addVolume(volume *corev1.Volume) {
+	switch {
+	case volume.ConfigMap != nil:
+		r.add(configMapKind, volume.ConfigMap.Name, volume.ConfigMap.Optional)
+	case volume.Secret != nil:
+		r.add(secretKind, volume.Secret.SecretName, volume.Secret.Optional)
+	case volume.Projected != nil:
+		for _, source := range volume.Projected.Sources {
+			if from := source.ConfigMap; from != nil {
+				r.add(configMapKind, from.Name, from.Optional)
+			}
+			if from := source.Secret; from != nil {
+				r.add(secretKind, from.Name, from.Optional)
+			}
+		}
+	}
+}
