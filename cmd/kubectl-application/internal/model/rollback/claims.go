@@ -18,12 +18,13 @@ import (
 func (p *Plan) findClaims() {
 	after := p.after
 	removed := p.child.Intent.Fields().Difference(after.Intent.Fields())
-	p.changed = removed.Union(fieldpath.NewSet())
-	for path := range p.child.Intent.Fields().Leaves().All() {
-		if !reflect.DeepEqual(p.child.DesiredAt(path), after.DesiredAt(path)) && !ownership.IsKey(path) && after.Intent.Fields().Has(path) {
-			p.changed = p.changed.Union(fieldpath.NewSet(path.Copy()))
+	modified := fieldpath.NewSet()
+	visitDifferences(p.child.Intent.Fields().Leaves(), nil, p.child.Intent.Object().Object, after.Intent.Object().Object, func(path fieldpath.Path) {
+		if !ownership.IsKey(path) && after.Intent.Fields().Has(path) && !reflect.DeepEqual(p.child.DesiredAt(path), after.DesiredAt(path)) {
+			modified.Insert(path)
 		}
-	}
+	})
+	p.changed = removed.Union(modified)
 	for _, entry := range p.others {
 		if entry.IsOneTime() && !entry.Fields.Intersection(p.changed).Intersection(p.owned).Empty() {
 			p.OneTime = append(p.OneTime, entry.Manager)
@@ -36,6 +37,19 @@ func (p *Plan) findClaims() {
 			}
 		}
 	}
+}
+
+// visitDifferences visits the members of a set of fields below a path, except within the parts that two values have in common.
+func visitDifferences(fields *fieldpath.Set, path fieldpath.Path, a, b any, visit func(fieldpath.Path)) {
+	if a != nil && reflect.DeepEqual(a, b) {
+		return
+	}
+	inA, inB := indexParts(path, a), indexParts(path, b)
+	fields.Members.Iterate(func(part fieldpath.PathElement) { visit(join(path, part)) })
+	fields.Children.Iterate(func(part fieldpath.PathElement) {
+		inner, _ := fields.Children.Get(part)
+		visitDifferences(inner, join(path, part), inA(part), inB(part), visit)
+	})
 }
 
 // DropOneTimeClaims returns the rewrite of the live Deployment that drops the claims of the OneTime managers. It

@@ -94,8 +94,9 @@ func changesBetween(path fieldpath.Path, before, after any) (changes []change) {
 	if len(partsOf(path, after)) == 0 || before == nil && isItem(path) {
 		return []change{{Step: spec.Step{Path: path, Before: before, After: after}}}
 	}
+	inBefore, inAfter := indexParts(path, before), indexParts(path, after)
 	for _, part := range partsOf(path, before, after) {
-		changes = append(changes, changesBetween(join(path, part), partOf(before, part), partOf(after, part))...)
+		changes = append(changes, changesBetween(join(path, part), inBefore(part), inAfter(part))...)
 	}
 	if !haveSameOrder(path, before, after) {
 		order := spec.Step{Path: path, Before: namesOf(partsOf(path, before)), After: namesOf(partsOf(path, after))}
@@ -107,7 +108,8 @@ func changesBetween(path fieldpath.Path, before, after any) (changes []change) {
 // haveSameOrder reports whether the items that two lists have in common are in the same order.
 func haveSameOrder(path fieldpath.Path, a, b any) bool {
 	common := func(of, other any) []fieldpath.PathElement {
-		return slices.DeleteFunc(partsOf(path, of), func(part fieldpath.PathElement) bool { return partOf(other, part) == nil })
+		inOther := indexParts(path, other)
+		return slices.DeleteFunc(partsOf(path, of), func(part fieldpath.PathElement) bool { return inOther(part) == nil })
 	}
 	return itemsOf(a) == nil || slices.EqualFunc(common(a, b), common(b, a), fieldpath.PathElement.Equals)
 }
@@ -122,6 +124,20 @@ func namesOf(items []fieldpath.PathElement) (names []any) {
 
 func partOf(content any, part fieldpath.PathElement) any {
 	return ownership.ValueAt(content, fieldpath.Path{part})
+}
+
+// indexParts returns partOf for one value of a Deployment's field. It finds an item of a keyed list without searching the list.
+func indexParts(path fieldpath.Path, content any) func(fieldpath.PathElement) any {
+	if list := typeAt(path).List; list == nil || len(list.Keys) == 0 {
+		return func(part fieldpath.PathElement) any { return partOf(content, part) }
+	}
+	groups := groupItems(path, content)
+	return func(part fieldpath.PathElement) any {
+		if items := groups[part.String()]; len(items) > 0 {
+			return items[0]
+		}
+		return nil
+	}
 }
 
 // fieldsOf returns the value if it is an object, and else an empty object.

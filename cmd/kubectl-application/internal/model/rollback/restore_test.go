@@ -24,16 +24,16 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
+func must(tb testing.TB, err error) {
+	tb.Helper()
 	if err != nil {
-		t.Fatal(err)
+		tb.Fatal(err)
 	}
 }
 
-func parse(t *testing.T, text string) (content map[string]any) {
-	t.Helper()
-	must(t, yaml.Unmarshal([]byte(text), &content))
+func parse(tb testing.TB, text string) (content map[string]any) {
+	tb.Helper()
+	must(tb, yaml.Unmarshal([]byte(text), &content))
 	return content
 }
 
@@ -41,19 +41,19 @@ func inPartial(fields string) string {
 	return "deployment: {spec: {template: {spec: {containers: [{name: app, " + fields + "}]}}}}"
 }
 
-func applicationOf(t *testing.T, spec string) *unstructured.Unstructured {
-	t.Helper()
-	return &unstructured.Unstructured{Object: parse(t,
+func applicationOf(tb testing.TB, spec string) *unstructured.Unstructured {
+	tb.Helper()
+	return &unstructured.Unstructured{Object: parse(tb,
 		"{apiVersion: "+v1alpha1.SchemeGroupVersion.String()+", kind: Application, metadata: {name: web, uid: u}, spec: {"+spec+"}}")}
 }
 
 // deploymentFor returns the Deployment that the operator applies for a spec.
-func deploymentFor(t *testing.T, spec string) *unstructured.Unstructured {
-	t.Helper()
-	app, err := kube.AsApplication(applicationOf(t, spec))
-	must(t, err)
+func deploymentFor(tb testing.TB, spec string) *unstructured.Unstructured {
+	tb.Helper()
+	app, err := kube.AsApplication(applicationOf(tb, spec))
+	must(tb, err)
 	intent, err := children.DesiredIntent(app, appobject.Deployment)
-	must(t, err)
+	must(tb, err)
 	return intent.Object()
 }
 
@@ -65,50 +65,50 @@ type world struct {
 	foreign, admitted string
 }
 
-func (w world) request(t *testing.T) *request {
-	t.Helper()
+func (w world) request(tb testing.TB) *request {
+	tb.Helper()
 	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
-	must(t, server.ApplyObject(v1alpha1.FieldManager, deploymentFor(t, cmp.Or(w.applied, w.spec))))
+	must(tb, server.ApplyObject(v1alpha1.FieldManager, deploymentFor(tb, cmp.Or(w.applied, w.spec))))
 	if w.foreign != "" {
-		must(t, server.ForceApply("other", "{metadata: {name: web}, spec: {template: {"+w.foreign+"}}}"))
+		must(tb, server.ForceApply("other", "{metadata: {name: web}, spec: {template: {"+w.foreign+"}}}"))
 	}
 	live, err := server.Live()
-	must(t, err)
-	application := applicationOf(t, w.spec)
+	must(tb, err)
+	application := applicationOf(tb, w.spec)
 	if w.applied == "" {
-		application.Object["status"] = parse(t, "{conditions: [{type: Synced, status: 'True'}]}")
+		application.Object["status"] = parse(tb, "{conditions: [{type: Synced, status: 'True'}]}")
 	}
 	s, err := state.Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
 		if object != appobject.Deployment {
 			return nil, nil
 		}
-		return patched(t, live, w.admitted), nil
+		return patched(tb, live, w.admitted), nil
 	})
-	must(t, err)
+	must(tb, err)
 	return &request{state: s, child: s.Children[0], readSchema: func() (*crd.Schema, error) { return nil, nil }}
 }
 
 // patched returns a Deployment with fields merged into its pod template. Its managedFields do not change.
-func patched(t *testing.T, deployment *unstructured.Unstructured, fields string) *unstructured.Unstructured {
-	t.Helper()
+func patched(tb testing.TB, deployment *unstructured.Unstructured, fields string) *unstructured.Unstructured {
+	tb.Helper()
 	if fields == "" {
 		return deployment
 	}
 	types := appobject.TypesOf(appobject.Deployment)
 	base, err := types.ObjectToTyped(deployment)
-	must(t, err)
-	patch, err := types.ObjectToTyped(&unstructured.Unstructured{Object: parse(t, "{apiVersion: apps/v1, kind: Deployment, spec: {template: {"+fields+"}}}")})
-	must(t, err)
+	must(tb, err)
+	patch, err := types.ObjectToTyped(&unstructured.Unstructured{Object: parse(tb, "{apiVersion: apps/v1, kind: Deployment, spec: {template: {"+fields+"}}}")})
+	must(tb, err)
 	merged, err := base.Merge(patch)
-	must(t, err)
+	must(tb, err)
 	return &unstructured.Unstructured{Object: fieldsOf(merged.AsValue().Unstructured())}
 }
 
 // revisionOf returns the ReplicaSet of an earlier spec, with further fields in its pod template.
-func revisionOf(t *testing.T, number int, spec, more string) *appsv1.ReplicaSet {
-	t.Helper()
+func revisionOf(tb testing.TB, number int, spec, more string) *appsv1.ReplicaSet {
+	tb.Helper()
 	rs := &appsv1.ReplicaSet{}
-	must(t, runtime.DefaultUnstructuredConverter.FromUnstructured(patched(t, deploymentFor(t, spec), more).Object, rs))
+	must(tb, runtime.DefaultUnstructuredConverter.FromUnstructured(patched(tb, deploymentFor(tb, spec), more).Object, rs))
 	rs.Annotations = map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(number)}
 	return rs
 }
