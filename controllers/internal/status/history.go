@@ -81,7 +81,8 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 		return
 	}
 	at := current.CompletedAt
-	if at.IsZero() {
+	// After a return to an earlier template without surge pods, the Deployment still has the time of the previous rollout.
+	if n := len(h.revisions); at.IsZero() || n > 0 && !at.After(h.revisions[n-1].Time.Time) {
 		at = now
 	}
 	if created := deployment.CreationTimestamp.Time; at.Before(created) { // the clocks of the control plane may differ

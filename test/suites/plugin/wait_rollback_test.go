@@ -13,11 +13,13 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
+	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// runManualJob runs the CI job of the manual in a directory whose app.yaml has the spec.
+// runManualJob runs the CI job of the manual in a directory whose app.yaml has the spec. To be quick, it watches
+// the new pods for only a second.
 func runManualJob(ctx context.Context, spec string) result {
 	GinkgoHelper()
 	page, err := os.ReadFile("../../../deploy/docs/release.md")
@@ -26,7 +28,7 @@ func runManualJob(ctx context.Context, spec string) result {
 	Expect(job).To(HaveLen(2))
 	folder := GinkgoT().TempDir()
 	Expect(os.WriteFile(filepath.Join(folder, "app.yaml"), []byte(manifest(spec)), 0o600)).To(Succeed())
-	return pasteWithInput(ctx, fmt.Sprintf("cd '%s'\n%s", folder, job[1]), "")
+	return pasteWithInput(ctx, fmt.Sprintf("cd '%s'\n%s --stable-for=1s", folder, strings.TrimSpace(string(job[1]))), "")
 }
 
 var _ = Describe("The wait command with --rollback-on-failure", withControllers, func() {
@@ -66,12 +68,49 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))
 	})
 
+	It("watches the new pods, rolls back at their third restart, and passes the next release", func(ctx SpecContext) {
+		givenRolledOut(ctx, "{image: 'a:1'}")
+		applySpec(ctx, "{image: 'a:2'}")
+		session := startWait(ctx, "web", flag)
+		Eventually(ctx, session.Out).Should(gbytes.Say("waiting until the new pods have been ready for 1m0s"))
+		setPodStatus(ctx, "a:2", "crash-loop", time.Now(), func(c *corev1.ContainerStatus) { c.RestartCount = 3 })
+		Eventually(ctx, session).Should(gexec.Exit(1))
+		Expect(session.Err).To(gbytes.Say("has restarted 3 times"))
+		Expect(theContainer(ctx).Image).To(Equal("a:1"))
+
+		givenRolledOut(ctx, "{image: 'a:3'}")
+		Expect(succeeds(ctx, "wait", "web", flag, "--timeout=1s")).To(ContainSubstring("--timeout has passed, so its pods were watched for only"))
+	})
+
+	It("keeps the progress deadline of a return to an earlier template under the strategy Recreate", func(ctx SpecContext) {
+		const recreated = "{image: '%s', deployment: {spec: {strategy: {type: Recreate}, progressDeadlineSeconds: %d}}}"
+		releaseRevision(ctx, fmt.Sprintf(recreated, unpullableImage, 600))
+		givenRolledOut(ctx, fmt.Sprintf(recreated, "a:1", 600))
+		applySpec(ctx, fmt.Sprintf(recreated, unpullableImage, 3))
+		r := plugin(ctx, "wait", "web", flag, "--timeout=45s")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring("ProgressDeadlineExceeded"), Not(ContainSubstring("timed out"))))
+		Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))
+	})
+
+	It("warns about a file that is not synced yet, and waits for it with --await-sync", func(ctx SpecContext) {
+		const pushed = "{image: 'a:1', env: [{name: MODE, value: new}]}"
+		givenRolledOut(ctx, "{image: 'a:1'}")
+		file := "--filename=" + writeFile(manifest(pushed))
+		Expect(plugin(ctx, "wait", file).stderr).To(ContainSubstring("differs from the file"))
+		session := startWait(ctx, file, flag, "--await-sync", "--stable-for=1s")
+		Eventually(ctx, session.Out).Should(gbytes.Say("waiting until the spec contains the file"))
+		applySpec(ctx, pushed)
+		Eventually(ctx, session).Should(gexec.Exit(0))
+		Expect(session.Out).To(gbytes.Say("generation 2 has rolled out"))
+	})
+
 	It("judges each Application, although others are missing or have nothing to return to", func(ctx SpecContext) {
 		givenRolledOut(ctx, "{image: 'a:1', replicas: 2}")
 		applyNamed(ctx, "first", strings.Replace(failing, "Seconds: 3", "Seconds: 1", 1))
 		applyNamed(ctx, "good", "{image: 'a:1'}")
 		applySpec(ctx, failing)
-		r := plugin(ctx, "wait", "absent", "first", "good", "web", flag, "--timeout=45s")
+		r := plugin(ctx, "wait", "absent", "first", "good", "web", flag, "--timeout=45s", "--stable-for=1s")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("/first was not rolled back: its Deployment has no earlier revision"))
 		Expect(r.stdout).To(HaveSuffix("Total: 1 of 4 Applications rolled out, 2 failed (1 rolled back), 1 unknown.\n"))

@@ -76,13 +76,16 @@ func applyNamed(ctx context.Context, name, spec string) {
 }
 
 // setPodStatus gives the containers of the pods with an image a recorded status, whose last event is at the given time.
-func setPodStatus(ctx context.Context, image, recording string, at time.Time) {
+func setPodStatus(ctx context.Context, image, recording string, at time.Time, changes ...func(*corev1.ContainerStatus)) {
 	GinkgoHelper()
 	pods := &corev1.PodList{}
 	Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
 	for i := range pods.Items {
 		if pod := pods.Items[i].DeepCopy(); pod.Spec.Containers[0].Image == image {
 			pod.Status.ContainerStatuses = podstatuses.Load(recording, at).ContainerStatuses
+			for _, change := range changes {
+				change(&pod.Status.ContainerStatuses[0])
+			}
 			Expect(env.Client.Status().Patch(ctx, pod, client.MergeFrom(&pods.Items[i]))).To(Succeed())
 		}
 	}

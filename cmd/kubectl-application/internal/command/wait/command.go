@@ -24,6 +24,11 @@ import (
 // defaultTimeout exceeds the default progress deadline of a Deployment, so that a stuck rollout is reported as such.
 const defaultTimeout = 15 * time.Minute
 
+// defaultStableFor is the default of --stable-for with --rollback-on-failure.
+const defaultStableFor = time.Minute
+
+const stableForFlag = "stable-for"
+
 type options struct {
 	factory           *cli.Factory
 	input             manifest.Input
@@ -34,6 +39,10 @@ type options struct {
 	allowUnreachable  bool
 	requirePods       bool
 	rollbackOnFailure bool
+	stableFor         time.Duration
+	// isStableForDefault is set if --stable-for was not given.
+	isStableForDefault bool
+	awaitSync          bool
 }
 
 // NewCommand returns "kubectl application wait".
@@ -55,7 +64,10 @@ The awaited image is the one in the file, or else the one in the spec when the c
 the current generation is ignored.
 
 --rollback-on-failure rolls an Application back, without confirmation, if the pods of this release fail or time out. It never does so
-for a conflict, a route, a load balancer, a newer release, or a revision that had rolled out before.`,
+for a conflict, a route, a load balancer, a newer release, a revision that had rolled out before, or one that has rolled out and whose
+containers are not failing. It passes a release only once its pods have been ready for a minute (--stable-for); if the rollout is
+complete and no container is failing, --timeout ends that default period with success. The third restart of a container that is still
+failing ends the release at once, if its pod has been ready or has displaced old pods. --stable-for=0 turns both rules off.`,
 		Example: `  # Release, and return to the last working revision if the new pods fail
   kubectl apply -f app.yaml && kubectl application wait -f app.yaml --rollback-on-failure
 
@@ -67,7 +79,12 @@ for a conflict, a route, a load balancer, a newer release, or a revision that ha
 		ValidArgsFunction: func(cmd *cobra.Command, _ []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 			return f.CompleteNames(cmd, nil, toComplete)
 		},
-		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if o.isStableForDefault = !cmd.Flags().Changed(stableForFlag); o.isStableForDefault && o.rollbackOnFailure {
+				o.stableFor = defaultStableFor
+			}
+			return o.run(cmd.Context(), args)
+		},
 	}
 	o.input.AddFlags(cmd, "the Applications; other objects are ignored")
 	cli.AddSelector(cmd, &o.selector, "Wait for the Applications of the namespace that match this label selector.")
@@ -79,6 +96,11 @@ for a conflict, a route, a load balancer, a newer release, or a revision that ha
 	cmd.Flags().BoolVar(&o.requirePods, "require-pods", false, "Fail if an Application is scaled to zero, because no pod then tests the release.")
 	cmd.Flags().BoolVar(&o.rollbackOnFailure, "rollback-on-failure", false,
 		"If the pods of the release fail or time out, roll back, wait up to --timeout again for the old pods, and exit with 1.")
+	cmd.Flags().DurationVar(&o.stableFor, stableForFlag, 0,
+		"How long the new pods must have been ready without a restart. Default: 1m with --rollback-on-failure, otherwise 0.")
+	cli.CompleteNothing(cmd, stableForFlag)
+	cmd.Flags().BoolVar(&o.awaitSync, "await-sync", false,
+		"First wait until the spec contains the values of --filename, for instance because Flux or Argo CD applies the file.")
 	return cli.UseDiffExitCodes(cmd)
 }
 
@@ -99,6 +121,10 @@ func (o *options) validate(names []string) error {
 		return fmt.Errorf("%s cannot be combined: specify only one of them", strings.Join(given, " and "))
 	case o.timeout < 0:
 		return fmt.Errorf("--timeout=%s: must not be negative", o.timeout)
+	case o.stableFor < 0:
+		return fmt.Errorf("--%s=%s: must not be negative", stableForFlag, o.stableFor)
+	case o.awaitSync && len(o.input.Names()) == 0:
+		return errors.New("--await-sync compares the spec with a file: name one with --filename")
 	}
 	return nil
 }
@@ -178,6 +204,7 @@ func (w *waiter) addFile(c *kube.Client, file string) error {
 func (w *waiter) add(c *kube.Client, name string, applied *unstructured.Unstructured) {
 	release := rollout.Release{
 		AllowYielded: w.allowYielded, AllowUnreachable: w.allowUnreachable, RequirePods: w.requirePods, PodsFirst: w.rollbackOnFailure,
+		StableFor: w.stableFor, IsStableForDefault: w.isStableForDefault, FailFast: w.rollbackOnFailure && w.stableFor > 0,
 	}
 	if applied != nil {
 		release.Image, _, _ = unstructured.NestedString(applied.Object, "spec", "image")
@@ -186,6 +213,6 @@ func (w *waiter) add(c *kube.Client, name string, applied *unstructured.Unstruct
 	w.targets = append(w.targets, &target{
 		Progress: &rolloutview.Progress{Out: w.factory.Out, ErrOut: w.factory.ErrOut, Namespace: c.Namespace, Name: name},
 		client:   c,
-		tracker:  &rollout.Tracker{Release: release, Manifest: applied, Start: time.Now(), Timeout: w.timeout},
+		tracker:  &rollout.Tracker{Release: release, Manifest: applied, AwaitSync: w.awaitSync, Start: time.Now(), Timeout: w.timeout},
 	})
 }

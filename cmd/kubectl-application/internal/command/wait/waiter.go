@@ -182,9 +182,9 @@ func (w *waiter) succeeded(t *target, v rollout.Verdict) {
 }
 
 // cannotRead handles a failed read, and reports whether the target is finished. Once an Application has been read, later
-// reads are retried until the timeout.
+// reads are retried until the timeout. So are those of an Application that a sync has yet to create.
 func (w *waiter) cannotRead(t *target, err error, timedOut bool) (isFinished bool) {
-	if t.tracker.UID != "" && !timedOut {
+	if (t.tracker.UID != "" || w.awaitSync && apierrors.IsNotFound(err)) && !timedOut {
 		if w.isNew("retry " + t.String()) {
 			fmt.Fprintf(w.factory.ErrOut, "Warning: cannot read %s, retrying: %v\n", t, err)
 		}
@@ -212,6 +212,10 @@ func (w *waiter) warn(readings map[*target]reading) {
 		}
 		if apierrors.IsForbidden(s.PodsErr) && w.isNew("pods") {
 			fmt.Fprintf(w.factory.ErrOut, "Warning: restarts cannot be checked, and pod failures may not be shown: %v\n", s.PodsErr)
+		}
+		if !w.awaitSync && s.App.Spec.Image == t.tracker.Image && t.tracker.DiffersFromFile(s) && w.isNew("file "+t.String()) {
+			fmt.Fprintf(w.factory.ErrOut, "Warning: the spec of %s differs from the file, so the result may be that of another release. "+
+				"Apply the file first, or pass --await-sync.\n", t)
 		}
 		if rollout.IsAvailableAtStart(s) && w.isNew("probe "+t.String()) {
 			availableAtStart = append(availableAtStart, t.Namespace+"/"+t.Name)

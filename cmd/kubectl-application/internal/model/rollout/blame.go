@@ -20,6 +20,8 @@ import (
 // and in doubt, the error says why it must not be rolled back. The arguments are those of the last call of Judge.
 func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error {
 	switch {
+	case s != nil && t.first == nil:
+		return errors.New("the file has not reached its spec")
 	case s == nil || s.App.UID != t.UID || s.App.DeletionTimestamp != nil:
 		return errors.New("it was deleted")
 	case t.isSuperseded(s):
@@ -37,21 +39,32 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 	if current == nil {
 		return errors.New("its Deployment has no ReplicaSet for this release")
 	}
-	pods := slices.DeleteFunc(newPods(s), func(pod *corev1.Pod) bool { return !isActive(pod) })
-	hasRestarted := s.PodsErr == nil && t.restarts.recent(pods, now) != nil
+	pods := activeOf(newPods(s))
+	isCrashing := s.PodsErr == nil && t.hasCrashing(pods, now)
 	switch {
 	case len(s.ReplicaSets) == 1:
 		return errors.New("its Deployment has no earlier revision to return to")
-	case !hasRestarted && current.Status.AvailableReplicas >= ptr.Deref(s.Deployment.Spec.Replicas, 1):
+	case !isCrashing && current.Status.AvailableReplicas >= ptr.Deref(s.Deployment.Spec.Replicas, 1):
 		return errors.New("the pods of this release are available")
-	case !hasRestarted && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && state.CurrentCondition(s.App, v1alpha1.ConditionStalled) == nil:
+	case !isCrashing && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && state.CurrentCondition(s.App, v1alpha1.ConditionStalled) == nil:
 		return errors.New("no pod has failed, and --timeout=0 gave the rollout no time")
 	}
 	hasRolledOut, err := t.checkAge(s, current)
-	if err == nil && hasRolledOut && !hasRestarted && current.Status.AvailableReplicas > 0 && !slices.ContainsFunc(pods, isStartedButUnready) {
+	switch {
+	case err != nil, !hasRolledOut && t.watched == nil, isCrashing, hasUnready(pods, now):
+		return err
+	case current.Status.AvailableReplicas > 0:
 		return fmt.Errorf("revision %d has rolled out, and only additional pods are missing", revision.Number(current))
+	case s.PodsErr == nil && !slices.ContainsFunc(pods, hasFailedContainer):
+		return fmt.Errorf("revision %d has rolled out, and none of its containers is failing", revision.Number(current))
 	}
-	return err
+	return nil
+}
+
+// hasFailedContainer reports whether a container of a pod cannot start. It is false if the fault lies with the node.
+func hasFailedContainer(pod *corev1.Pod) bool {
+	f := state.OfPod(pod)
+	return f.Failing && f.Container != nil && f.Container.State.Running == nil
 }
 
 // checkAge returns an error unless the current revision is new with this release. It also reports whether the revision
@@ -84,6 +97,9 @@ func (t *Tracker) checkAge(s *state.State, current *appsv1.ReplicaSet) (hasRolle
 
 	// An older CRD or operator keeps no history, and the latest rollout may not be recorded yet.
 	written, completed := specTime(t.first.App), podhealth.RolloutOf(s.Deployment).CompletedAt
+	if hasOutdatedCompletion(s.Deployment, current) {
+		completed = time.Time{}
+	}
 	isCreatedForSpec := !written.IsZero() && !current.CreationTimestamp.Time.Before(written)
 	hasOldPods := slices.ContainsFunc(s.ReplicaSets, func(rs appsv1.ReplicaSet) bool { return rs.UID != current.UID && rs.Status.Replicas > 0 })
 	switch hasNoPods := current.Status.AvailableReplicas == 0; {
@@ -105,11 +121,4 @@ func specTime(app *v1alpha1.Application) (latest time.Time) {
 		}
 	}
 	return latest
-}
-
-// isStartedButUnready reports whether a pod has a container that has run, and is not ready.
-func isStartedButUnready(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool {
-		return !c.Ready && (c.State.Running != nil || c.RestartCount > 0)
-	})
 }

@@ -39,6 +39,12 @@ type Release struct {
 	// PodsFirst postpones the failure for a rejected route until the pods have rolled out, so that the route does not
 	// prevent the rollback of failing pods.
 	PodsFirst bool
+	// StableFor is how long the new pods must have been ready without a restart. If IsStableForDefault is set, the
+	// timeout ends that period with success.
+	StableFor          time.Duration
+	IsStableForDefault bool
+	// FailFast fails the release as soon as a new container is clearly in a crash loop.
+	FailFast bool
 }
 
 // observation is the state of an Application at one read.

@@ -51,6 +51,10 @@ func isActive(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil && !podhealth.HasEnded(pod)
 }
 
+func activeOf(pods []*corev1.Pod) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return !isActive(pod) })
+}
+
 // IsAvailableAtStart reports whether the pods of the current generation count as available as soon as their main
 // container starts. A release that crashes seconds later then replaces the old pods, and looks healthy until it does.
 func IsAvailableAtStart(s *state.State) bool {

@@ -84,9 +84,9 @@ func (c restartCounts) recent(pods []*corev1.Pod, now time.Time) (latest *restar
 // restartTime returns the latest time at which a container can have restarted, or the zero time if it never has.
 func (s sighting) restartTime(container *corev1.ContainerStatus, now time.Time) time.Time {
 	var started time.Time
-	switch state, last := container.State, container.LastTerminationState.Terminated; {
-	case state.Waiting != nil && last != nil, state.Terminated != nil && state.Terminated.ExitCode != 0:
-		return now // it is about to restart, and the Deployment may still count it as available
+	switch state := container.State; {
+	case isAboutToRestart(container):
+		return now // the Deployment may still count it as available
 	case s.count == 0:
 		return time.Time{}
 	case state.Running != nil:
@@ -98,6 +98,11 @@ func (s sighting) restartTime(container *corev1.ContainerStatus, now time.Time) 
 		return s.at
 	}
 	return started.Add(clockSkew)
+}
+
+func isAboutToRestart(container *corev1.ContainerStatus) bool {
+	state := container.State
+	return state.Waiting != nil && container.LastTerminationState.Terminated != nil || state.Terminated != nil && state.Terminated.ExitCode != 0
 }
 
 func containersOf(pod *corev1.Pod) []corev1.ContainerStatus {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -18,13 +20,19 @@ type Tracker struct {
 	Release
 	// Manifest is the applied file's Application, or nil if the release was not given as a file.
 	Manifest *unstructured.Unstructured
+	// AwaitSync makes the release begin only once the spec contains the Manifest, as after the sync of a GitOps tool.
+	AwaitSync bool
 	// Start is when the wait began, and Timeout how long it may take.
 	Start   time.Time
 	Timeout time.Duration
 
-	// first is the state at the first read.
+	// first is the state at the first read of the release.
 	first    *state.State
 	restarts restartCounts
+	lives    lives
+	advance  advance
+	// watched are the pods that have to stay up. It is nil until the release has rolled out.
+	watched sets.Set[types.UID]
 	// blocker identifies the generation and reason of a blocking condition, which was first observed at blockedSince.
 	blocker      string
 	blockedSince time.Time
@@ -35,7 +43,7 @@ func (t *Tracker) Deadline() time.Time { return t.Start.Add(t.Timeout) }
 
 // Pin identifies the release by the first state that it is given. A UID or image that is already set stays.
 func (t *Tracker) Pin(s *state.State) {
-	if t.first == nil {
+	if t.first == nil && (!t.AwaitSync || !t.DiffersFromFile(s)) {
 		t.first, t.UID, t.Image = s, cmp.Or(t.UID, s.App.UID), cmp.Or(t.Image, s.App.Spec.Image)
 	}
 }
@@ -46,10 +54,13 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	if s == nil {
 		return judge(t.Release, observation{}), nil
 	}
-	t.Pin(s)
+	if t.Pin(s); t.first == nil {
+		return Verdict{Message: "waiting until the spec contains the file"}, nil
+	}
 	o, pods := observe(s), newPods(s)
+	active := activeOf(pods)
 	if !o.podsUnknown {
-		t.restarts = t.restarts.next(s.Pods, now)
+		t.restarts, t.lives = t.restarts.next(s.Pods, now), t.lives.next(s.Pods, now)
 		o.restart = t.restarts.recent(pods, now)
 	}
 	blocking := ""
@@ -61,8 +72,9 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	}
 	o.now, o.blockedSince = now, t.blockedSince
 
-	v := judge(t.Release, o)
+	v := t.watch(judge(t.Release, o), o, active)
 	v.isAboutPods = v.isAboutPods && o.imageOwners == ""
+	v = t.keepDeadline(t.failFast(v, s, active, now), s, now)
 	if v.Outcome == Succeeded || s.App.Spec.Image != t.Image {
 		return v, nil
 	}
@@ -71,9 +83,12 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 
 // isSuperseded reports whether another release has changed the spec, since the first read or since the file was applied.
 func (t *Tracker) isSuperseded(s *state.State) bool {
-	live := releasedSpec(s.Application)
-	return s.App.Spec.Image != t.Image || !reflect.DeepEqual(releasedSpec(t.first.Application), live) ||
-		t.Manifest != nil && !contains(live, releasedSpec(t.Manifest))
+	return s.App.Spec.Image != t.Image || !reflect.DeepEqual(releasedSpec(t.first.Application), releasedSpec(s.Application)) || t.DiffersFromFile(s)
+}
+
+// DiffersFromFile reports whether the spec lacks a value of the Manifest. It cannot notice a field that the Manifest has dropped.
+func (t *Tracker) DiffersFromFile(s *state.State) bool {
+	return t.Manifest != nil && !contains(releasedSpec(s.Application), releasedSpec(t.Manifest))
 }
 
 // releasedSpec returns the spec of an Application without its replicas, which an autoscaler may change at any time.

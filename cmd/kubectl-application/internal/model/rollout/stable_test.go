@@ -1,0 +1,179 @@
+package rollout
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+func atSecond(second int) metav1.Time {
+	return metav1.NewTime(start.Add(time.Duration(second) * time.Second))
+}
+
+// readiness sets the condition Ready of a pod that its node has started a minute before the wait.
+func readiness(status corev1.ConditionStatus, since int) edit {
+	return func(s *state.State) {
+		pod := &s.Pods[0].Status
+		pod.StartTime, pod.ContainerStatuses[0].Ready = new(atSecond(-60)), status == corev1.ConditionTrue
+		pod.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: status, LastTransitionTime: atSecond(since)}}
+	}
+}
+
+// restarted makes the container run since a second of the wait, after a run of the given seconds.
+func restarted(count int32, since, lifetime int) edit {
+	return func(s *state.State) {
+		c := &s.Pods[0].Status.ContainerStatuses[0]
+		c.RestartCount, c.State.Running = count, &corev1.ContainerStateRunning{StartedAt: atSecond(since)}
+		c.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, StartedAt: atSecond(since - lifetime), FinishedAt: atSecond(since)}
+	}
+}
+
+func notAvailable(s *state.State) {
+	inStatus(notReady(v1alpha1.ReasonProgressing))(s)
+	s.Deployment.Status.AvailableReplicas, s.ReplicaSets[1].Status.AvailableReplicas = 0, 0
+}
+
+func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
+	type read struct {
+		second int
+		edits  []edit
+		want   Outcome
+		text   string
+	}
+	ready := func(since int) edit { return readiness(corev1.ConditionTrue, since) }
+	neverReady := readiness(corev1.ConditionFalse, -60)
+	oldPodsServe := func(s *state.State) { s.ReplicaSets[0].Spec.Replicas = new(int32(1)) }
+	backOff := func(s *state.State) {
+		s.Pods[0].Status.ContainerStatuses[0].State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
+	}
+	laterPod := func(s *state.State) {
+		inStatus(notReady(v1alpha1.ReasonProgressing))(s)
+		s.Deployment.Spec.Replicas = new(int32(2))
+		s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{UID: "later", OwnerReferences: s.Pods[0].OwnerReferences}})
+	}
+	noPods := func(s *state.State) { s.Pods, s.PodsErr = nil, errors.New("forbidden") }
+	completionOf := func(name string) edit {
+		return func(s *state.State) {
+			s.ReplicaSets[1].Name, s.Deployment.Spec.ProgressDeadlineSeconds = "web-new", new(int32(20))
+			s.Deployment.Status.Conditions = []appsv1.DeploymentCondition{{
+				Type: appsv1.DeploymentProgressing, Reason: "NewReplicaSetAvailable", LastUpdateTime: atSecond(-45),
+				Message: `ReplicaSet "` + name + `" has successfully progressed.`,
+			}}
+		}
+	}
+	newEnv := func(s *state.State) { s.Application = withSpec(map[string]any{"image": "a:2", "port": int64(80)}) }
+	oldImage := func(s *state.State) {
+		s.App.Spec.Image, s.Application = "a:1", withSpec(map[string]any{"image": "a:1"})
+	}
+
+	for name, c := range map[string]struct {
+		// change modifies the tracker of a job with the default flags.
+		change func(*Tracker)
+		reads  []read
+		// refusal is the reason against a rollback after the last read, unless that read succeeds.
+		refusal string
+	}{
+		"pods that stay up": {reads: []read{
+			{0, []edit{ready(0)}, Pending, "ready for 1m0s"}, {59, []edit{ready(0)}, Pending, ""}, {60, []edit{ready(0)}, Succeeded, ""},
+		}},
+		"a retried job":     {reads: []read{{0, []edit{ready(-60)}, Succeeded, ""}}},
+		"a fast node clock": {reads: []read{{0, []edit{ready(3600)}, Pending, ""}, {60, []edit{ready(3600)}, Succeeded, ""}}},
+		"a pod that was briefly unready": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {60, []edit{ready(30)}, Pending, ""}, {90, []edit{ready(30)}, Succeeded, ""},
+		}},
+		"a restart that leaves the pod ready": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {20, []edit{ready(0), restarted(1, 20, 20)}, Pending, "restarted"},
+			{79, []edit{ready(0), restarted(1, 20, 20)}, Pending, "ready for"}, {80, []edit{ready(0), restarted(1, 20, 20)}, Succeeded, ""},
+		}},
+		"a pod that is added later": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {30, []edit{ready(0), laterPod}, Pending, "ready for"}, {60, []edit{ready(0), laterPod}, Succeeded, ""},
+		}},
+		"no access to pods": {reads: []read{{0, []edit{noPods}, Succeeded, "cannot be checked"}}},
+
+		"a short timeout": {change: func(t *Tracker) { t.Timeout = 10 * time.Second }, reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {10, []edit{ready(0)}, Succeeded, "watched for only 10s instead of 1m0s"},
+		}},
+		"a short timeout with an explicit period": {
+			change: func(t *Tracker) { t.Timeout, t.IsStableForDefault = 10*time.Second, false },
+			reads:  []read{{10, []edit{ready(0)}, Pending, "ready for"}}, refusal: "are available",
+		},
+		"a short timeout between two crashes": {change: func(t *Tracker) { t.Timeout = 75 * time.Second }, reads: []read{
+			{40, []edit{ready(40), restarted(1, 40, 40)}, Pending, ""}, {75, []edit{ready(40), restarted(1, 40, 40)}, Pending, "ready for"},
+		}},
+		"a short timeout after one early restart": {
+			change: func(t *Tracker) { t.Timeout = 10 * time.Second },
+			reads:  []read{{10, []edit{ready(2), restarted(1, 0, 1)}, Pending, "restarted"}}, refusal: "are available",
+		},
+		"a node that stops reporting": {reads: []read{{0, []edit{
+			ready(0), inHistory(2, 2, "a:2", -time.Second), notAvailable, func(s *state.State) { s.Pods[0].Status.Conditions[0].Status = corev1.ConditionFalse },
+		}, Pending, ""}}, refusal: "none of its containers is failing"},
+
+		"a pod that is ready between its crashes": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {20, []edit{ready(20), restarted(2, 20, 5), oldPodsServe}, Pending, ""},
+			{45, []edit{ready(45), restarted(3, 45, 5), oldPodsServe}, Failed, "has restarted 3 times"},
+		}},
+		"a pod that was ready before the wait": {reads: []read{
+			{0, []edit{readiness(corev1.ConditionFalse, -5), restarted(3, 0, 5), backOff, notAvailable, oldPodsServe}, Failed, "3 times"},
+		}},
+		"a pod that is never ready, and has displaced the old pods": {reads: []read{
+			{0, []edit{neverReady, restarted(3, 0, 5), backOff, notAvailable}, Failed, "3 times"},
+		}},
+		"a program that waits for its database beside the old pods": {reads: []read{
+			{0, []edit{neverReady, restarted(4, 0, 30), backOff, notAvailable, oldPodsServe}, Pending, ""},
+			{10, []edit{ready(10), restarted(5, 8, 30)}, Pending, "restarted"}, {70, []edit{ready(10), restarted(5, 8, 30)}, Succeeded, ""},
+		}},
+		"three restarts without a period": {change: func(t *Tracker) { t.StableFor, t.FailFast = 0, false }, reads: []read{
+			{0, []edit{ready(0), restarted(3, 0, 5)}, Pending, "restarted"},
+		}},
+
+		"the completion of the previous rollout": {reads: []read{
+			{0, []edit{unavailable, completionOf("web-old")}, Pending, ""}, {19, []edit{unavailable, completionOf("web-old")}, Pending, ""},
+			{20, []edit{unavailable, completionOf("web-old")}, Failed, "no progress for 20s"},
+		}},
+		"the completion of the previous rollout, and pods that crash": {reads: []read{
+			{0, []edit{ready(0), restarted(3, 0, 5), completionOf("web-old")}, Failed, "3 times"},
+		}},
+		"the completion of this rollout": {reads: []read{
+			{0, []edit{unavailable, completionOf("web-new")}, Pending, ""}, {20, []edit{unavailable, completionOf("web-new")}, Pending, ""},
+		}},
+
+		"a file that is synced later": {
+			change: func(t *Tracker) {
+				t.AwaitSync, t.Manifest = true, withSpec(map[string]any{"image": "a:2", "port": 80.0})
+			},
+			reads: []read{
+				{0, []edit{ready(-60), oldImage}, Pending, "contains the file"}, {5, []edit{ready(-60)}, Pending, "contains the file"},
+				{10, []edit{ready(-60), newEnv}, Succeeded, ""},
+			},
+		},
+		"a file that is never synced": {
+			change: func(t *Tracker) { t.AwaitSync, t.Manifest = true, withSpec(map[string]any{"image": "a:3"}) },
+			reads:  []read{{0, []edit{unavailable}, Pending, "contains the file"}}, refusal: "has not reached",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tracker := &Tracker{Release: Release{PodsFirst: true, FailFast: true, StableFor: time.Minute, IsStableForDefault: true}, Start: start, Timeout: time.Hour}
+			if c.change != nil {
+				c.change(tracker)
+			}
+			for n, r := range c.reads {
+				s, now := released(r.edits...), atSecond(r.second).Time
+				v, _ := tracker.Judge(s, now)
+				if v.Outcome != r.want || !strings.Contains(v.Message, r.text) {
+					t.Fatalf("after %d seconds, got %+v, want outcome %d with %q", r.second, v, r.want, r.text)
+				}
+				if n == len(c.reads)-1 && v.Outcome != Succeeded {
+					expectRefusal(t, tracker.CheckRollback(s, v, now), c.refusal)
+				}
+			}
+		})
+	}
+}
