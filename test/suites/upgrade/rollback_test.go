@@ -32,7 +32,6 @@ spec:
   service: {spec: {ports: [{name: metrics, port: 9113, protocol: TCP, targetPort: metrics}]}}
 `
 
-// These specs are pending because the plugin refuses their rollbacks, which release 571a6ade carried out.
 var _ = Describe("A rollback", Ordered, ContinueOnFailure, func() {
 	const imagePath = " '.spec.template.spec.containers[0].image' "
 	BeforeAll(func(ctx SpecContext) {
@@ -42,7 +41,7 @@ var _ = Describe("A rollback", Ordered, ContinueOnFailure, func() {
 		usePlugin(ctx)
 	})
 
-	PIt("chooses a revision from before the upgrade, and warns that the history does not cover it", func(ctx SpecContext) {
+	It("chooses a revision from before the upgrade, and warns that the history does not cover it", func(ctx SpecContext) {
 		t := terminalIn(scenarioNamespace, nil)
 		// A new revision alone causes no status write, but a new generation does.
 		t.expect(ctx, command{script: `kubectl patch appl/released --type=merge --patch='{"spec": {"conflictPolicy": "Yield"}}'`})
@@ -53,7 +52,7 @@ var _ = Describe("A rollback", Ordered, ContinueOnFailure, func() {
 		t.expect(ctx, command{script: "await deployment/released" + imagePath + "registry.example/web:2"})
 	})
 
-	PIt("chooses a revision from before the adoption, and warns that the history does not cover it", func(ctx SpecContext) {
+	It("chooses a revision from before the adoption, and warns that the history does not cover it", func(ctx SpecContext) {
 		t := newTerminal(ctx, nil)
 		t.expect(ctx, command{script: "kubectl create deployment web --image=nginx:1 && kubectl rollout status deployment/web"})
 		for _, tag := range []int{2, 3} {
@@ -67,7 +66,7 @@ var _ = Describe("A rollback", Ordered, ContinueOnFailure, func() {
 		t.expect(ctx, command{script: "kubectl rollout status deployment/web"})
 	})
 
-	PDescribeTable("undoes a failed release that added a port, and warns that this port of the Service reaches no container",
+	DescribeTable("undoes a failed release that added a port, and warns that this port of the Service reaches no container",
 		func(ctx SpecContext, rollback command) {
 			t := newTerminal(ctx, txtar.Parse([]byte(secondPortFiles)).Files)
 			t.expect(ctx, command{script: "kubectl apply -f app.yaml && kubectl application wait -f app.yaml --timeout=" + harness.Timeout.String()})
