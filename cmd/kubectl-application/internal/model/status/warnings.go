@@ -46,7 +46,9 @@ func warnings(target shell.Target, s *state.State, conflicting []conflicts.Confl
 			})
 		}
 		parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
-			return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool { return c.Object == child.Object && managedfields.IsWithin(c.Path, part) })
+			return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool {
+				return c.Object == child.Object && managedfields.IsWithin(c.Path, part)
+			})
 		})
 		if len(parts) > 0 && !s.HasUnknownFields {
 			all = append(all, Warning{
