@@ -35,6 +35,9 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 		if waiting != "RunContainerError" {
 			f.Message = cmp.Or(exit.Message, f.Message)
 		}
+	case waiting == "PostStartHookError":
+		set(hookFails, "is stopped because its postStart hook fails (PostStartHookError). Check the hook, whose error kubectl describe pod shows")
+		f.Exit = exit
 	case waiting == "PodInitializing" && c.isQueued:
 	case waiting != "CreateContainerError" && c.keepsExiting(exit, now):
 		f.rank, f.Summary = c.explainExit(exit)
@@ -45,6 +48,7 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 		set(starting, "has stopped and waits for its restart. Check the node if that lasts")
 	case waiting != "":
 		set(cannotStart, "cannot start (%s). kubectl application status shows the details", printable.Line(waiting, maxName))
+	case isRunning && !c.runsOnce && hasJustStarted(c.State.Running, now):
 	case isRunning && !c.runsOnce:
 		set(unready, "runs, but %s. Check the probe and the container's log", phraseProbeFails)
 	case isRunning && c.hasQueue:
@@ -52,16 +56,18 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 	}
 }
 
-// explainExit returns the rank and the summary of a crash loop.
+// explainExit returns the rank and the summary of a crash loop, or of a first exit that may begin one.
 func (c *container) explainExit(exit *corev1.ContainerStateTerminated) (rank, string) {
 	if exit.Reason == oomKilled {
 		return outOfMemory, c.summary("runs out of memory (OOMKilled). Raise its memory limit")
 	}
 	advice := "Read its log with kubectl logs --previous"
-	// The status does not record that a probe stopped the container. It shows only the usual results of SIGTERM and SIGKILL.
+	// The status does not record that a probe or a hook stopped the container. It shows only the usual results of SIGTERM and SIGKILL.
 	const killed, terminated = 128 + 9, 128 + 15
 	if exit.ExitCode == 0 || exit.ExitCode == killed || exit.ExitCode == terminated {
 		switch liveness, startup := c.spec.LivenessProbe != nil, c.spec.StartupProbe != nil; {
+		case c.spec.Lifecycle != nil && c.spec.Lifecycle.PostStart != nil:
+			advice = "Its postStart hook may be failing: kubectl describe pod shows whether the hook or a probe stops it"
 		case liveness && startup:
 			advice = "Its liveness probe or startup probe may be stopping it: check both, and the time that they allow"
 		case liveness:
@@ -69,6 +75,12 @@ func (c *container) explainExit(exit *corev1.ContainerStateTerminated) (rank, st
 		case startup:
 			advice = "Its startup probe may be stopping it: check the probe, and the time that it allows"
 		}
+	}
+	switch {
+	case c.hasExitedOnce() && c.State.Running != nil:
+		return exitedOnce, c.summary("has exited once with exit code %d, and runs again (RecentRestarts). %s", exit.ExitCode, advice)
+	case c.hasExitedOnce():
+		return exitedOnce, c.summary("has exited once with exit code %d, which may begin a crash loop (CrashLoopBackOff). %s", exit.ExitCode, advice)
 	}
 	return crashes, c.summary("keeps exiting with exit code %d (CrashLoopBackOff). %s", exit.ExitCode, advice)
 }

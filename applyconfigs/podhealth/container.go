@@ -14,6 +14,8 @@ const (
 	recent = 10 * time.Minute
 	// minRecovery is the least time that a container must run after its only restart to count as recovered.
 	minRecovery = time.Minute
+	// startTime is how long a container may run before it counts as a failure that its pod is not ready.
+	startTime = 15 * time.Second
 )
 
 // container is the status of a container, with its role in the pod.
@@ -74,6 +76,9 @@ func (c *container) inspect(now time.Time) Finding {
 			if c.keepsExiting(exit, now) {
 				_, f.Summary = c.explainExit(exit)
 				f.rank = readyAgain
+				if c.hasExitedOnce() {
+					f.rank = readyAfterOneExit
+				}
 			}
 		}
 	case !c.Ready:
@@ -128,6 +133,19 @@ func (c *container) keepsExiting(exit *corev1.ContainerStateTerminated, now time
 		return isTimed && now.Sub(running.StartedAt.Time) <= max(2*lifetime, minRecovery)
 	}
 	return true
+}
+
+// hasExitedOnce reports whether the exit of a container is its first one, and the kubelet has not diagnosed a crash loop.
+func (c *container) hasExitedOnce() bool {
+	if c.State.Running != nil {
+		return c.RestartCount <= 1
+	}
+	return c.RestartCount == 0 && c.waitingReason() != crashLoopBackOff
+}
+
+// hasJustStarted reports whether a container, whose state may be nil, is too young to be expected to be ready.
+func hasJustStarted(running *corev1.ContainerStateRunning, now time.Time) bool {
+	return running != nil && !running.StartedAt.IsZero() && now.Sub(running.StartedAt.Time) < startTime
 }
 
 // isLost reports whether the runtime lost a container instead of seeing it exit, as it does when the node reboots.

@@ -1,7 +1,6 @@
 package podhealth
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -11,23 +10,29 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-func ofScheduling(pod *corev1.Pod) []Finding {
-	c := conditionOf(pod, corev1.PodScheduled)
-	if c.Status == corev1.ConditionTrue || c.Reason != corev1.PodReasonUnschedulable {
+// ofNode reports a pod that the node lifecycle controller has marked as not ready. That controller changes only the condition
+// Ready, and unlike the kubelet, gives no reason. The finding is not Failing, because the pod is not at fault.
+func ofNode(pod *corev1.Pod) []Finding {
+	ready := conditionOf(pod, corev1.PodReady)
+	if ready.Status != corev1.ConditionFalse || ready.Reason != "" || conditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
 		return nil
 	}
-	return []Finding{{
-		Reason: c.Reason, Message: cmp.Or(c.Message, c.Reason), Failing: true,
-		rank: unschedulable, Summary: "no node can run them (Unschedulable). Check their resource requests, node selector and tolerations",
-	}}
+	node := "their node"
+	if pod.Spec.NodeName != "" {
+		node = "node " + printable.Line(pod.Spec.NodeName, maxName)
+	}
+	return []Finding{{rank: nodeNotReady, Summary: node + " is not ready or has stopped reporting (NodeNotReady). Check it with kubectl describe node"}}
 }
 
-// ofReadinessGates reports the gates whose condition is missing or not True. It waits until the containers are ready,
-// because most gates cannot pass earlier.
-func ofReadinessGates(pod *corev1.Pod) (findings []Finding) {
+// ofReadinessGates reports the gates whose condition is missing or not True. It waits until the containers are ready and
+// have had time to start, because most gates cannot pass earlier.
+func ofReadinessGates(pod *corev1.Pod, now time.Time) (findings []Finding) {
 	statuses := pod.Status.ContainerStatuses
 	areReady := len(statuses) > 0 && !slices.ContainsFunc(statuses, func(s corev1.ContainerStatus) bool { return !s.Ready })
 	if !areReady && conditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
+		return nil
+	}
+	if slices.ContainsFunc(statuses, func(s corev1.ContainerStatus) bool { return hasJustStarted(s.State.Running, now) }) {
 		return nil
 	}
 	for _, gate := range pod.Spec.ReadinessGates {

@@ -20,11 +20,11 @@ type Finding struct {
 	Container *corev1.ContainerStatus
 	// Exit is set if the finding is about a recent exit of the container's process. The container may be ready again.
 	Exit *corev1.ContainerStateTerminated
-	// Failing is false for the states of a normal start, run or termination, and for a container that is ready.
+	// Failing is false for the states of a normal start, run or termination, for a container that is ready, and for a node that is not.
 	Failing bool
 
 	// Summary says why the pod is unavailable, and suggests a check. It is escaped, and is the same in all phases of one
-	// failure, including those in which a crashing container is briefly ready. It is empty if the finding explains no problem.
+	// failure, including those in which a container that has crashed repeatedly is briefly ready. It is empty if the finding explains no problem.
 	// Its first sentence states the cause in the form that ParseSummary reads.
 	Summary string
 
@@ -38,13 +38,17 @@ const (
 	none rank = iota
 	// A pod that has ended is replaced, and a ready container may have recovered, so any other cause takes precedence.
 	ended
+	readyAfterOneExit
 	readyAgain
 	starting
+	nodeNotReady
 	gated
 	unready
 	unschedulable
 	cannotStart
+	exitedOnce
 	crashes
+	hookFails
 	outOfMemory
 	missingConfig
 	cannotPull
@@ -74,7 +78,7 @@ func Inspect(pod *corev1.Pod, now time.Time) []Finding {
 	for _, c := range containersOf(pod) {
 		findings = append(findings, c.inspect(now))
 	}
-	findings = append(append(findings, phase), ofReadinessGates(pod)...)
+	findings = slices.Concat(findings, []Finding{phase}, ofReadinessGates(pod, now), ofNode(pod))
 
 	var named, unnamed []Finding
 	for _, f := range findings {

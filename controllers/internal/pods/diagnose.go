@@ -3,6 +3,7 @@
 package pods
 
 import (
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -26,4 +27,25 @@ func diagnose(pods []corev1.Pod, now time.Time) (found podhealth.Finding) {
 		}
 	}
 	return found
+}
+
+// nextChange returns how soon the mere passing of time changes the cause among some pods, as it does when a container has
+// had enough time to start. It returns zero if that does not happen within the grace period.
+func nextChange(pods []corev1.Pod, now time.Time) time.Duration {
+	const step = 5 * time.Second
+	current := diagnose(pods, now).Summary
+	for delay := step; delay <= grace; delay += step {
+		if diagnose(pods, now.Add(delay)).Summary != current {
+			return delay
+		}
+	}
+	return 0
+}
+
+// isSameHookFailure reports whether a finding only suspects the postStart hook that an earlier cause has proved to fail.
+// The kubelet names the hook only between its failure and the back-off.
+func isSameHookFailure(earlier string, found podhealth.Finding) bool {
+	reason, _ := podhealth.ParseSummary(earlier)
+	return reason == "PostStartHookError" && found.Exit != nil && strings.Contains(found.Summary, "postStart hook may") &&
+		strings.HasPrefix(earlier, "container "+found.Container.Name+" ")
 }

@@ -105,7 +105,13 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 	}
 	m.interval = min(2*m.interval, maxInterval)
 	m.next = now.Add(m.interval)
-	found, err := inspect(ctx, api, deployment, now)
+	found, changesIn, err := inspect(ctx, api, deployment, now)
+	if changesIn > 0 {
+		m.next = now.Add(changesIn)
+	}
+	if isSameHookFailure(m.cause, found) {
+		found.Summary = m.cause
+	}
 	if err != nil {
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
 	}
@@ -116,10 +122,13 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 }
 
 // inspect lists the pods of a Deployment page by page, until it finds an active one that fails, and returns the most specific finding.
-func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found podhealth.Finding, err error) {
+// ChangesIn is the longest result of nextChange for a page.
+func inspect(
+	ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time,
+) (found podhealth.Finding, changesIn time.Duration, err error) {
 	selector, err := selectorOf(deployment)
 	if err != nil {
-		return found, err
+		return found, 0, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
@@ -130,9 +139,10 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 	for range maxPages {
 		page := &corev1.PodList{}
 		if err := api.List(ctx, page, options); err != nil {
-			return found, err
+			return found, 0, err
 		}
 		found, options.Continue = worse(found, diagnose(page.Items, now)), page.Continue
+		changesIn = max(changesIn, nextChange(page.Items, now))
 		active := slices.DeleteFunc(slices.Clone(page.Items), func(pod corev1.Pod) bool { return podhealth.HasEnded(&pod) })
 		if page.Continue == "" || diagnose(active, now).Failing {
 			break
@@ -141,7 +151,7 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 			options.FieldSelector, options.Continue = notEnded, ""
 		}
 	}
-	return found, nil
+	return found, changesIn, nil
 }
 
 var notEnded = fields.AndSelectors(

@@ -45,7 +45,7 @@ func TestDiagnosisNamesWhyPodsFail(t *testing.T) {
 			container(crashed + "state: {waiting: {reason: CrashLoopBackOff, message: back-off 40s}}"),
 			container(crashed + "state: {terminated: {exitCode: 3}}"),
 			container(crashed + "state: {running: {startedAt: '2026-01-01T11:59:58Z'}}"),
-			"initC" + container("state: {terminated: {exitCode: 3}}")[1:] + ", " + container("state: {waiting: {reason: PodInitializing}}"),
+			"initC" + container("restartCount: 1, state: {terminated: {exitCode: 3}}")[1:] + ", " + container("state: {waiting: {reason: PodInitializing}}"),
 		},
 		"exit code 0": {
 			container("restartCount: 1, lastState: {terminated: {exitCode: 0}}, state: {waiting: {reason: CrashLoopBackOff}}"),
@@ -155,6 +155,34 @@ func TestOperatorNamesCauseOfEveryKnownFailure(t *testing.T) {
 	}
 }
 
+func TestPodsAreListedAgainOnceContainerHasHadTimeToStart(t *testing.T) {
+	const recording = "just-started-after-slow-creation" // the container has run for five seconds
+	api := &lister{pods: []corev1.Pod{{Status: podstatuses.Load(recording, start)}}}
+	var mem Memory
+	if got := mem.Cause(t.Context(), api, unavailableDeployment(), true, start); got != "" || mem.Next().Sub(start) != 10*time.Second {
+		t.Errorf("got %q, and the next inspection is due in %s", got, mem.Next().Sub(start))
+	}
+	due := mem.Next()
+	if got := mem.Cause(t.Context(), api, unavailableDeployment(), true, due); got != podstatuses.Cause(recording) || mem.Next().Sub(due) <= grace {
+		t.Errorf("got %q, and the next inspection is due in %s", got, mem.Next().Sub(due))
+	}
+}
+
+func TestFailingHookStaysReportedDuringBackOff(t *testing.T) {
+	var mem Memory
+	now := start
+	for _, c := range []struct{ reason, exitCode, want string }{
+		{"PostStartHookError", "137", "(PostStartHookError)"}, {"CrashLoopBackOff", "137", "(PostStartHookError)"}, {"CrashLoopBackOff", "3", "exit code 3"},
+	} {
+		pod := podWith(t, container("restartCount: 2, lastState: {terminated: {exitCode: "+c.exitCode+"}}, state: {waiting: {reason: "+c.reason+"}}"))
+		pod.Spec.Containers = []corev1.Container{{Name: "app", Lifecycle: &corev1.Lifecycle{PostStart: &corev1.LifecycleHandler{}}}}
+		if got := mem.Cause(t.Context(), &lister{pods: []corev1.Pod{pod}}, unavailableDeployment(), true, now); !strings.Contains(got, c.want) {
+			t.Errorf("%+v: got %q", c, got)
+		}
+		now = mem.Next()
+	}
+}
+
 func TestGracePeriodStartsAtRecentProgress(t *testing.T) {
 	for age, want := range map[int]float64{0: 15, 10: 5, 11: 4, 12: 15, -5: 15} {
 		deployment := unavailableDeployment()
@@ -204,7 +232,7 @@ func (l *crowdedLister) List(_ context.Context, list client.ObjectList, options 
 
 func TestPagesOfEvictedPodsDoNotHideActivePod(t *testing.T) {
 	api := &crowdedLister{evicted: podWith(t, "phase: Failed, reason: Evicted"), active: podWith(t, container(pulling))}
-	if got, err := inspect(t.Context(), api, unavailableDeployment(), start); err != nil || !strings.Contains(got.Summary, "cannot pull") {
+	if got, _, err := inspect(t.Context(), api, unavailableDeployment(), start); err != nil || !strings.Contains(got.Summary, "cannot pull") {
 		t.Errorf("got %q, %v", got.Summary, err)
 	}
 }

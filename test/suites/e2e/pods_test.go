@@ -20,6 +20,11 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		}
 		s.apply(ctx, "tag", "image: '"+brokenImage+"', replicas: 3")
 		s.apply(ctx, "large", "image: '"+goodImage+"', resources: {requests: {cpu: '9000'}}")
+		podSpec := func(fields string) string {
+			return "image: '" + goodImage + "', deployment: {spec: {template: {spec: {" + fields + "}}}}"
+		}
+		s.apply(ctx, "gate", podSpec("schedulingGates: [{name: example.com/queue}]"))
+		s.apply(ctx, "claim", podSpec("volumes: [{name: data, persistentVolumeClaim: {claimName: absent}}]"))
 
 		pods, err := s.pods(ctx, "crash")
 		Expect(err).NotTo(HaveOccurred())
@@ -33,6 +38,7 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 
 		for name, cause := range map[string]string{
 			"tag": "container app cannot pull its image (ImagePullBackOff)", "large": "Unschedulable", "crash": "container app keeps exiting with exit code 3",
+			"gate": "scheduling gate example.com/queue holds them back", "claim": "PersistentVolumeClaim absent, which does not exist",
 		} {
 			Eventually(func() string { return s.application(ctx, name).Status.Message }).WithContext(ctx).Should(ContainSubstring(cause))
 			Expect(conditionOf(s.application(ctx, name), v1alpha1.ConditionStalled)).To(Equal("absent"))

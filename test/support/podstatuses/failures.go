@@ -1,6 +1,7 @@
 package podstatuses
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -18,9 +19,15 @@ type Failure struct {
 }
 
 const (
-	crashes    = "container app keeps exiting with exit code 3 (CrashLoopBackOff). Read its log with kubectl logs --previous"
-	liveness   = " (CrashLoopBackOff). Its liveness probe may be stopping it: check the probe, and add a startup probe if the container starts slowly"
-	stopped    = "container app keeps exiting with exit code 0" + liveness
+	readLog    = ". Read its log with kubectl logs --previous"
+	liveness   = ". Its liveness probe may be stopping it: check the probe, and add a startup probe if the container starts slowly"
+	keeps      = "container app keeps exiting with exit code "
+	once       = "container app has exited once with exit code "
+	mayLoop    = ", which may begin a crash loop (CrashLoopBackOff)"
+	runsAgain  = ", and runs again (RecentRestarts)"
+	crashes    = keeps + "3 (CrashLoopBackOff)" + readLog
+	stopped    = keeps + "0 (CrashLoopBackOff)" + liveness
+	nodeLost   = " is not ready or has stopped reporting (NodeNotReady). Check it with kubectl describe node"
 	creating   = " is still being created (ContainerCreating). kubectl application status shows the Event with the cause"
 	probe      = " runs, but fails its readiness or startup probe. Check the probe and the container's log"
 	memory     = "container app runs out of memory (OOMKilled). Raise its memory limit"
@@ -30,25 +37,28 @@ const (
 	eviction   = "a pod was evicted from its node (Evicted). Check its requests and limits for memory and ephemeral storage, and the node"
 )
 
-// causes has an entry for each recording. The phases of one failure share their cause.
+// causes has an entry for each recording. The phases of one failure share their cause, except that a first exit is no loop yet.
 var causes = map[string]string{
-	"crash-loop":                      crashes,
-	"crash-loop-briefly-ready":        crashes,
-	"crash-loop-just-exited":          crashes,
-	"liveness":                        stopped,
-	"liveness-slow-start":             stopped,
-	"missing-configmap-env":           "container app needs ConfigMap absent, which does not exist (CreateContainerConfigError). Create it, or correct the reference",
-	"missing-volume":                  "container app" + creating,
-	"missing-volume-init":             "container init" + creating,
-	"oom-kill":                        memory,
-	"oom-kill-just-exited":            memory,
-	"readiness":                       "container app" + probe,
-	"run-as-non-root":                 "container app may run as root, which runAsNonRoot forbids (CreateContainerConfigError). Set runAsUser to a user ID other than 0",
-	"sidecar-unready":                 "container side" + probe,
-	"wrong-command":                   startError,
-	"wrong-command-runcontainererror": startError,
-	"wrong-image":                     pull,
-	"wrong-image-errimagepull":        pull,
+	"crash-loop":                       crashes,
+	"crash-loop-briefly-ready":         once + "3" + runsAgain + readLog,
+	"crash-loop-just-exited":           once + "3" + mayLoop + readLog,
+	"just-started-after-slow-creation": "container app" + probe,
+	"liveness":                         once + "0" + runsAgain + liveness,
+	"liveness-slow-start":              stopped,
+	"missing-configmap-env":            "container app needs ConfigMap absent, which does not exist (CreateContainerConfigError). Create it, or correct the reference",
+	"missing-volume":                   "container app" + creating,
+	"missing-volume-init":              "container init" + creating,
+	"node-not-ready":                   "their node" + nodeLost,
+	"one-restart-then-healthy":         once + "1" + runsAgain + readLog,
+	"oom-kill":                         memory,
+	"oom-kill-just-exited":             memory,
+	"readiness":                        "container app" + probe,
+	"run-as-non-root":                  "container app may run as root, which runAsNonRoot forbids (CreateContainerConfigError). Set runAsUser to a user ID other than 0",
+	"sidecar-unready":                  "container side" + probe,
+	"wrong-command":                    startError,
+	"wrong-command-runcontainererror":  startError,
+	"wrong-image":                      pull,
+	"wrong-image-errimagepull":         pull,
 }
 
 // Cause returns the cause of a recording, for a container that has a liveness probe. It panics if none is defined.
@@ -68,7 +78,7 @@ func Failures(now time.Time) (all []Failure) {
 		name := strings.TrimSuffix(file.Name(), ".json")
 		all = append(all, Failure{name, []corev1.Pod{podOf(Load(name, latest))}, Cause(name)})
 	}
-	return append(all, variants(latest)...)
+	return slices.Concat(all, variants(latest), unscheduled(latest))
 }
 
 // podOf returns a pod whose container app has a liveness probe, and whose init container side is a sidecar.
@@ -105,6 +115,13 @@ func variants(latest time.Time) []Failure {
 	}
 	noProbe := func(s *corev1.PodSpec) { s.Containers[0].LivenessProbe = nil }
 	startupProbe := func(s *corev1.PodSpec) { s.Containers[0].StartupProbe = &corev1.Probe{} }
+	hook := func(s *corev1.PodSpec) {
+		s.Containers[0].Lifecycle = &corev1.Lifecycle{PostStart: &corev1.LifecycleHandler{}}
+	}
+	const killed = "restartCount: 2, lastState: {terminated: {exitCode: 137}}, "
+	lost := podOf(Load("node-not-ready", latest))
+	lost.Spec.NodeName = "worker-1"
+	justStarted := "state: {running: {startedAt: " + ago(-10*time.Second) + "}}"
 	const running, reboot = "state: {running: {}}", "exitCode: 255, reason: Unknown"
 	ready, exited := app("ready: true, "+running), app("state: {terminated: {exitCode: 0, reason: Completed}}")
 	evicted := "phase: Failed, reason: Evicted, message: low on memory, " + app("state: {terminated: {exitCode: 137, reason: Error}}")
@@ -128,7 +145,7 @@ func variants(latest time.Time) []Failure {
 			pod(app("state: {terminated: {"+reboot+"}}"))),
 		failure("a missing volume after a reboot", "container app"+creating,
 			pod(app("state: {waiting: {reason: ContainerCreating}}, lastState: {terminated: {"+reboot+"}}"))),
-		failure("a crashing container that runs again", crashes, pod(app(restarted("exitCode: 3", time.Second, 0)))),
+		failure("a crashing container that runs again", once+"3"+runsAgain+readLog, pod(app(restarted("exitCode: 3", time.Second, 0)))),
 		failure("a recovered container beside a live cause", "container app"+probe, podOf(Load("liveness", latest)), pod(app(running))),
 
 		failure("a container that is created after its init container", "container app"+creating,
@@ -137,12 +154,25 @@ func variants(latest time.Time) []Failure {
 			pod(initializing("name: init, "+running))),
 		failure("a sidecar that fails its startup probe", "container side"+probe, pod(initializing("name: side, started: false, "+running))),
 
+		failure("a named node that is not ready", "node worker-1"+nodeLost, lost),
+		failure("a container that has just started", "", pod(app(justStarted))),
+		failure("a readiness gate of a container that has just started", "", pod(app("ready: true, "+justStarted), gated)),
+		failure("a first exit beside a crash loop", crashes, podOf(Load("crash-loop-just-exited", latest)), podOf(Load("crash-loop", latest))),
+		failure("a container that is ready between repeated exits", keeps+"137 (CrashLoopBackOff)"+liveness,
+			pod(app("ready: true, "+killed+justStarted))),
+		failure("a failing postStart hook",
+			"container app is stopped because its postStart hook fails (PostStartHookError). Check the hook, whose error kubectl describe pod shows",
+			pod(app(killed+"state: {waiting: {reason: PostStartHookError}}"), hook)),
+		failure("a back-off with a postStart hook",
+			keeps+"137 (CrashLoopBackOff). Its postStart hook may be failing: kubectl describe pod shows whether the hook or a probe stops it",
+			pod(app(killed+"state: {waiting: {reason: CrashLoopBackOff}}"), hook)),
+
 		failure("a start error before the back-off", startError, pod(app("state: {terminated: {exitCode: 128, reason: StartError}}"))),
-		failure("a first exit with code 0", stopped, pod(exited)),
-		failure("a kill with a liveness probe", "container app keeps exiting with exit code 137"+liveness, pod(app(restarted("exitCode: 137", time.Minute, 0)))),
-		failure("an exit with code 0 without a probe", strings.Replace(crashes, "code 3", "code 0", 1), pod(exited, noProbe)),
+		failure("a first exit with code 0", once+"0"+mayLoop+liveness, pod(exited)),
+		failure("a kill with a liveness probe", once+"137"+runsAgain+liveness, pod(app(restarted("exitCode: 137", time.Minute, 0)))),
+		failure("an exit with code 0 without a probe", once+"0"+mayLoop+readLog, pod(exited, noProbe)),
 		failure("an exit with code 0 with a startup probe",
-			"container app keeps exiting with exit code 0 (CrashLoopBackOff). Its startup probe may be stopping it: check the probe, and the time that it allows",
+			once+"0"+mayLoop+". Its startup probe may be stopping it: check the probe, and the time that it allows",
 			pod(exited, noProbe, startupProbe)),
 	}
 }

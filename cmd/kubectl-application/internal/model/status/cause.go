@@ -24,6 +24,7 @@ const (
 	causeRollingOut       = "RollingOut"
 	causePodsUnavailable  = "PodsUnavailable"
 	causeProbeFailing     = "ProbeFailing"
+	causeNodeNotReady     = "NodeNotReady"
 	causeWarning          = "Warning"
 )
 
@@ -130,7 +131,9 @@ func (r *Report) podProblem(s *state.State) problem {
 
 // ratePodCause rates a cause of unavailable pods. One that a slow start also has is only as severe as the rollout's state.
 func (r *Report) ratePodCause(cause string) state.Severity {
-	starting := []string{"ContainerCreating", "PodInitializing", "ReadinessGatesNotReady", causeProbeFailing, causePodsUnavailable}
+	starting := []string{
+		"ContainerCreating", "PodInitializing", "ReadinessGatesNotReady", "SchedulingGated", "RecentRestarts", causeProbeFailing, causePodsUnavailable,
+	}
 	if slices.Contains(starting, cause) {
 		return max(state.Notice, r.RolloutSeverity)
 	}

@@ -3,13 +3,17 @@ package status
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
@@ -49,6 +53,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 			"wait", "--for=condition=Ready", application)
 	case !r.InSync:
 		return do("see the pending changes, and whether the API server accepts them", "application", "diff", name)
+	case len(r.Pods) > 0 && r.Pods[0].node != "" && podCause(r.Pods[0].Cause) == causeNodeNotReady:
+		return do("see why the node is not ready", "describe", "node/"+r.Pods[0].node)
 	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas &&
 		(s.ReplicaSetsErr != nil || rollback.HasEarlierRevision(s)):
 		return do("correct the spec, or return to an earlier revision", "application", "rollback", name)
@@ -58,6 +64,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("see why the pod is not ready", "describe", "pod/"+r.Pods[0].Pod)
 	case len(r.Pods) > 0:
 		return do("see why the pod is not running", "describe", "pod/"+r.Pods[0].Pod)
+	case s.Deployment != nil && podhealth.RolloutOf(s.Deployment).Rejection != nil:
+		return nextForRejection(s, do)
 	case len(r.Warnings) > 0:
 		return &r.Warnings[0].Remedy
 	case (r.Rollout == state.Stuck || r.Rollout == state.NotAvailable) && unready(s.Pods) != "":
@@ -86,6 +94,22 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("see why the Service has no ready endpoint", "describe", "service/"+s.App.ServiceName())
 	}
 	return nil
+}
+
+var missingServiceAccount = regexp.MustCompile(`serviceaccount "([a-z0-9][a-z0-9.-]{0,252})" not found`)
+
+// nextForRejection returns the command that helps when the API server rejects the Deployment's pods or their ReplicaSet.
+func nextForRejection(s *state.State, do func(string, ...string) *Next) *Next {
+	rejection := podhealth.RolloutOf(s.Deployment).Rejection
+	switch account := missingServiceAccount.FindStringSubmatch(rejection.Message); {
+	case account != nil:
+		return do("correct serviceAccountName, or create the missing ServiceAccount", "create", "serviceaccount", account[1])
+	case strings.Contains(rejection.Message, "exceeded quota"), strings.Contains(rejection.Message, "failed quota"):
+		return do("see what the quota allows", "describe", "resourcequotas")
+	case rejection.Type == appsv1.DeploymentProgressing:
+		return do("see why the ReplicaSet is rejected", "describe", "deployment/"+s.Deployment.Name)
+	}
+	return do("see why the pods are rejected", "describe", "replicasets", "--selector="+s.App.Status.Selector)
 }
 
 func isOfService(c conflicts.Conflict) bool { return c.Object == appobject.Service }

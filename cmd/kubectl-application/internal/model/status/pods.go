@@ -27,6 +27,8 @@ type PodProblem struct {
 
 	// logs holds the kubectl arguments that print the log with the details. It is nil if no log has them.
 	logs []string
+	// node is the name of the first pod's node, if any.
+	node string
 }
 
 // podProblems groups the pods that do not run by reason and cause, the most specific first.
@@ -46,6 +48,7 @@ func podProblems(s *state.State) []PodProblem {
 			at = len(all)
 			all = append(all, PodProblem{
 				Reason: reason, Message: podMessage(c, s.PodEvents[c.Pod.Name]), Pod: c.Pod.Name, Cause: c.Summary, logs: logsOf(c),
+				node: c.Pod.Spec.NodeName,
 			})
 			if c.Container != nil && cmp.Or(c.Container.State.Terminated, c.Container.LastTerminationState.Terminated) != nil {
 				all[at].Container = c.Container.Name
@@ -70,10 +73,10 @@ func podMessage(c state.PodCause, event string) string {
 }
 
 // logsOf returns the kubectl arguments that print the log of a container that has crashed. It returns nil for one that
-// was stopped, because only the pod's status and Events tell whether a probe or the memory limit did that.
+// was stopped, because only the pod's status and Events tell whether a probe, a hook or the memory limit did that.
 func logsOf(c state.PodCause) []string {
 	const killed, terminated = 128 + 9, 128 + 15
-	if c.Exit == nil || slices.Contains([]int32{0, killed, terminated}, c.Exit.ExitCode) {
+	if c.Exit == nil || c.Reason == "PostStartHookError" || slices.Contains([]int32{0, killed, terminated}, c.Exit.ExitCode) {
 		return nil
 	}
 	args := []string{"logs", "pod/" + c.Pod.Name, "--container=" + c.Container.Name}

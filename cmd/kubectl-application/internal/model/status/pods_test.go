@@ -38,6 +38,25 @@ func TestStatusNamesCauseOfEveryKnownFailure(t *testing.T) {
 	}
 }
 
+func TestCauseIsOneWordForEachDiagnosis(t *testing.T) {
+	want := map[string]string{
+		"node-not-ready": "NodeNotReady", "one-restart-then-healthy": "RecentRestarts", "a crashing container that runs again": "RecentRestarts",
+		"a failing postStart hook": "PostStartHookError", "a scheduling gate": "SchedulingGated", "a missing claim": "Unschedulable",
+	}
+	for _, failure := range podstatuses.Failures(statustest.Now) {
+		if cause, isListed := want[failure.Name]; isListed {
+			fromOperator := reportOnMessage("Progressing", "Pods are unavailable: "+failure.Cause).Cause
+			if fromPods := reportOnPods(1, failure.Pods...).Cause; fromPods != cause || fromOperator != cause {
+				t.Errorf("%s: got %q from the pods and %q from the operator's message, want %q", failure.Name, fromPods, fromOperator, cause)
+			}
+			delete(want, failure.Name)
+		}
+	}
+	if len(want) > 0 {
+		t.Errorf("unknown failures: %v", want)
+	}
+}
+
 func TestSuggestedCommandFitsStateOfPod(t *testing.T) {
 	const describe, logs = "kubectl describe pod/web", "kubectl logs pod/web --container=app"
 	for _, c := range []struct {
@@ -53,10 +72,15 @@ func TestSuggestedCommandFitsStateOfPod(t *testing.T) {
 		{"liveness", 11 * time.Minute, "", false},
 		{"liveness-slow-start", 0, describe, false},
 		{"wrong-command", 0, describe, false},
+		{"node-not-ready", 15 * time.Second, "kubectl describe node/worker", false},
+		{"just-started-after-slow-creation", 9 * time.Second, "", false},
+		{"just-started-after-slow-creation", 10 * time.Second, describe, false},
 		{"missing-volume", 0, "", false},
 		{"missing-volume", 15 * time.Second, describe, false},
 	} {
-		r := reportOnPods(0, corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Status: podstatuses.Load(c.recording, statustest.Now.Add(-c.age))})
+		r := reportOnPods(0, corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: corev1.PodSpec{NodeName: "worker"}, Status: podstatuses.Load(c.recording, statustest.Now.Add(-c.age)),
+		})
 		got := ""
 		if r.Next != nil {
 			got = r.Next.Command

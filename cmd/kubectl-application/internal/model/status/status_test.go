@@ -73,6 +73,12 @@ func TestSuggestedCommandAddressesFirstProblem(t *testing.T) {
 		live.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(s.App, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))})
 		live.SetDeletionTimestamp(&metav1.Time{Time: statustest.Now})
 	}
+	rejected := func(conditionType appsv1.DeploymentConditionType, reason, message string) func(*state.State) {
+		return func(s *state.State) {
+			s.App.Status.Selector, s.Deployment = "app=web", fixture.Deployment(fixture.Counts(3, 0, 3))
+			s.Deployment.Status.Conditions = []appsv1.DeploymentCondition{{Type: conditionType, Status: corev1.ConditionTrue, Reason: reason, Message: message}}
+		}
+	}
 	const application = "applications.application.mycompany.io/web"
 	for want, tc := range map[string]struct {
 		change      func(*state.State)
@@ -97,6 +103,10 @@ func TestSuggestedCommandAddressesFirstProblem(t *testing.T) {
 			evicted.Status.Reason = "Evicted"
 			s.Pods = []corev1.Pod{evicted, pod("web-c", corev1.PodRunning, done, failed)}
 		}},
+		"kubectl create serviceaccount none":              {change: rejected(appsv1.DeploymentReplicaFailure, "FailedCreate", `serviceaccount "none" not found`)},
+		"kubectl describe resourcequotas":                 {change: rejected(appsv1.DeploymentReplicaFailure, "FailedCreate", "exceeded quota: few")},
+		"kubectl describe replicasets --selector=app=web": {change: rejected(appsv1.DeploymentReplicaFailure, "FailedCreate", "violates PodSecurity")},
+		"kubectl describe deployment/web":                 {change: rejected(appsv1.DeploymentProgressing, "ReplicaSetCreateError", "denied")},
 		"kubectl describe pod/never-ready": {change: func(s *state.State) {
 			s.Deployment = fixture.Deployment(fixture.WithCondition(appsv1.DeploymentAvailable, corev1.ConditionFalse, "MinimumReplicasUnavailable"))
 			s.Pods = []corev1.Pod{pod("never-ready", corev1.PodRunning, nil, running)}
