@@ -4614,6 +4614,9 @@ var schemaYAML = typed.YAMLObject(`types:
                 elementType:
                   map:
                     fields:
+                    - name: crashed
+                      type:
+                        scalar: boolean
                     - name: generation
                       type:
                         scalar: numeric

@@ -2569,6 +2569,7 @@ var types = []schema.TypeDef{
 				{Name: "updatedReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			}}}}},
 			{Name: "history", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "crashed", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
 				{Name: "generation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 				{Name: "image", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 				{Name: "number", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},

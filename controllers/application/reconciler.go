@@ -126,13 +126,15 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return nil // a transient error is retried before it is reported
 	}
 	derived := status.Derive(app, throttling, r.Clock.Now(), results...)
-	status.AddPodFailure(&derived, r.podFailure(writeCtx, app, mem, results))
 	derived.History, derived.MutationDigest, derived.OptionalChildren = history, children.MutationDigest(), children.OptionalChildren()
+	r.addPodFailure(writeCtx, app, mem, &derived, results)
 	return r.Reporter.Report(ctx, app, &mem.reported, &derived, results...)
 }
 
-// podFailure returns why pods of the Deployment are unavailable, if that is known.
-func (r *Reconciler) podFailure(ctx context.Context, app *v1alpha1.Application, mem *memory, results []*outcome.Result) string {
+// addPodFailure adds to a status why pods of the Deployment are unavailable, if that is known, and marks a crash in its history.
+func (r *Reconciler) addPodFailure(
+	ctx context.Context, app *v1alpha1.Application, mem *memory, derived *v1alpha1.ApplicationStatus, results []*outcome.Result,
+) {
 	var deployment *appsv1.Deployment
 	for _, result := range results {
 		if live, isDeployment := result.Live.(*appsv1.Deployment); isDeployment && metav1.IsControlledBy(live, app) {
@@ -140,7 +142,10 @@ func (r *Reconciler) podFailure(ctx context.Context, app *v1alpha1.Application, 
 		}
 	}
 	wasFailing := app.Status.ObservedGeneration == app.Generation && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady)
-	return mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now())
+	status.AddPodFailure(derived, mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now()))
+	if mem.pods.KeepsExiting() {
+		derived.History = mem.history.MarkCrash(deployment, r.Clock.Now())
+	}
 }
 
 // reserveTimeToReport returns the context for all writes except that of the status. Its earlier deadline leaves time to

@@ -471,6 +471,10 @@ type Revision struct {
 	// time is when the revision first rolled out.
 	// +required
 	Time metav1.Time `json:"time"`
+	// crashed is true if a container of the revision kept exiting within ten minutes of that time. By default, a rollback
+	// does not return to such a revision.
+	// +optional
+	Crashed bool `json:"crashed,omitempty"`
 }
 
 // ApplicationPhase summarizes the state of an Application in one word.

@@ -20,6 +20,9 @@ type RevisionApplyConfiguration struct {
 	Image *string `json:"image,omitempty"`
 	// time is when the revision first rolled out.
 	Time *v1.Time `json:"time,omitempty"`
+	// crashed is true if a container of the revision kept exiting within ten minutes of that time. By default, a rollback
+	// does not return to such a revision.
+	Crashed *bool `json:"crashed,omitempty"`
 }
 
 // RevisionApplyConfiguration constructs a declarative configuration of the Revision type for use with
@@ -57,5 +60,13 @@ func (b *RevisionApplyConfiguration) WithImage(value string) *RevisionApplyConfi
 // If called multiple times, the Time field is set to the value of the last call.
 func (b *RevisionApplyConfiguration) WithTime(value v1.Time) *RevisionApplyConfiguration {
 	b.Time = &value
+	return b
+}
+
+// WithCrashed sets the Crashed field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Crashed field is set to the value of the last call.
+func (b *RevisionApplyConfiguration) WithCrashed(value bool) *RevisionApplyConfiguration {
+	b.Crashed = &value
 	return b
 }

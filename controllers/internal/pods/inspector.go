@@ -47,10 +47,15 @@ type Memory struct {
 	cause    string
 	// isCrashLoop is set if the cause is a container that keeps exiting.
 	isCrashLoop bool
+	// hasExitedAgain is set if that container has exited more than once.
+	hasExitedAgain bool
 }
 
 // Next returns the time of the next inspection, or zero.
 func (m *Memory) Next() time.Time { return m.next }
+
+// KeepsExiting reports whether the last cause is a container that has exited more than once.
+func (m *Memory) KeepsExiting() bool { return m.hasExitedAgain }
 
 type progress struct {
 	uid                types.UID
@@ -117,6 +122,8 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 	}
 	if err == nil || apierrors.IsForbidden(err) { // a transient error keeps the last cause
 		m.cause, m.isCrashLoop = found.Summary, found.Exit != nil && found.Summary != ""
+		c := found.Container
+		m.hasExitedAgain = m.isCrashLoop && (c.RestartCount > 1 || c.RestartCount == 1 && c.State.Running == nil)
 	}
 	return m.cause
 }

@@ -41,3 +41,44 @@ func addsRevisions(stored, history []v1alpha1.Revision) bool {
 func lacksHistory(err error) bool {
 	return strings.Contains(internalErrorMessage(err), ".status.history: field not declared in schema")
 }
+
+// lacksCrashMark recognizes the rejection of the field crashed in status.history by the CRD of an earlier release.
+func lacksCrashMark(err error) bool {
+	return strings.Contains(internalErrorMessage(err), ".crashed: field not declared in schema")
+}
+
+// withoutCrashMarks returns a shallow copy of a status whose revisions lack the field crashed.
+func withoutCrashMarks(status *v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
+	history := slices.Clone(status.History)
+	for i := range history {
+		history[i].Crashed = false
+	}
+	return withHistory(status, history)
+}
+
+// storable returns a status without the parts that the CRD has rejected for the current release.
+func (m *Memory) storable(app *v1alpha1.Application, status *v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
+	switch releaseOf(status) {
+	case m.historyRejected:
+		return withHistory(status, app.Status.History)
+	case m.marksRejected:
+		return withoutCrashMarks(status)
+	default:
+		return status
+	}
+}
+
+// reject remembers that the CRD lacks a part of the history, and returns the status without that part. It returns nil
+// for any other error.
+func (m *Memory) reject(status *v1alpha1.ApplicationStatus, err error) *v1alpha1.ApplicationStatus {
+	switch {
+	case lacksHistory(err):
+		m.historyRejected = releaseOf(status)
+		return withHistory(status, nil)
+	case lacksCrashMark(err):
+		m.marksRejected = releaseOf(status)
+		return withoutCrashMarks(status)
+	default:
+		return nil
+	}
+}

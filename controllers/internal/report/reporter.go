@@ -40,10 +40,11 @@ type Memory struct {
 	written atomic.Pointer[time.Time]
 	// lostAt is the resourceVersion at which the last apply lost a race, or empty.
 	lostAt string
-	// historyRejected is the last release whose history the CRD has rejected.
-	historyRejected release
-	announced       *announcement
-	progress        metrics.Progress
+	// historyRejected is the last release whose history the CRD has rejected, and marksRejected the last one whose
+	// field crashed it has rejected.
+	historyRejected, marksRejected release
+	announced                      *announcement
+	progress                       metrics.Progress
 }
 
 // Report applies a derived status, and writes Events for its transitions.
@@ -61,8 +62,8 @@ func (r *Reporter) Report(
 
 // CountApply counts an apply to an Application in the metrics. It has the signature of ssa.Options.AfterWrite.
 func (r *Reporter) CountApply(_ *ownership.Intent, action ssa.Action, err error) {
-	if lacksHistory(err) {
-		return // the status is sent again without the history
+	if lacksHistory(err) || lacksCrashMark(err) {
+		return // the status is sent again without the rejected part
 	}
 	r.Metrics.Applies.WithLabelValues(v1alpha1.Kind, string(outcome.OfApply(string(action), err))).Inc()
 }

@@ -35,9 +35,7 @@ func (r *Reporter) applyStatus(
 			return nil, err
 		}
 	}
-	if mem.historyRejected == releaseOf(derived) {
-		derived = withHistory(derived, app.Status.History)
-	}
+	derived = mem.storable(app, derived)
 	// New revisions alone cause no write, so that an upgrade of the operator writes nothing. Unless a write is certain, the
 	// status is therefore compared without them.
 	isAlone, compared := record.HasStatusAlone(app), derived
@@ -76,10 +74,10 @@ func (r *Reporter) applyStatus(
 			return nil, err
 		}
 	}
-	if err = r.send(ctx, app, mem, plan.Steps); lacksHistory(err) {
-		mem.historyRejected = releaseOf(derived)
-		log.FromContext(ctx).V(outcome.LevelElided).Info("Omitting status.history, because the CustomResourceDefinition lacks it")
-		if reported, plan, err = r.plan(app, withHistory(derived, nil)); err != nil {
+	err = r.send(ctx, app, mem, plan.Steps)
+	if rest := mem.reject(derived, err); rest != nil {
+		log.FromContext(ctx).V(outcome.LevelElided).Info("Omitting the part of status.history that the CustomResourceDefinition lacks")
+		if reported, plan, err = r.plan(app, rest); err != nil {
 			return nil, err
 		}
 		err = r.send(ctx, app, mem, plan.Steps)

@@ -22,6 +22,8 @@ const (
 	maxRevisions = 10
 	// maxImage bounds the image of a revision, in bytes.
 	maxImage = 1024
+	// crashWindow is how long after its rollout a crash loop counts against a revision.
+	crashWindow = 10 * time.Minute
 	// revisionAnnotation is where the Deployment controller records the number of the current revision.
 	revisionAnnotation = "deployment.kubernetes.io/revision"
 )
@@ -94,6 +96,18 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 		Image:      printable.Line(mainImage(app, deployment), maxImage),
 		Time:       metav1.NewTime(at).Rfc3339Copy(),
 	})
+}
+
+// MarkCrash records that a container of a Deployment keeps exiting, and returns the new value of status.history. It marks the
+// current revision if that has rolled out recently, and no pod of another revision is left to be the cause.
+func (h *History) MarkCrash(deployment *appsv1.Deployment, now time.Time) []v1alpha1.Revision {
+	last := len(h.revisions) - 1
+	if last >= 0 && strconv.FormatInt(h.revisions[last].Number, 10) == deployment.Annotations[revisionAnnotation] &&
+		podhealth.RolloutOf(deployment).Replaced && now.Sub(h.revisions[last].Time.Time) <= crashWindow {
+		h.revisions = slices.Clone(h.revisions)
+		h.revisions[last].Crashed = true
+	}
+	return h.revisions
 }
 
 // mainImage returns the image of the main container. If the spec has just renamed that container, it is the first one.

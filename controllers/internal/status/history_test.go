@@ -84,3 +84,22 @@ func TestHistoryListsRevisionsOfCurrentDeploymentThatRolledOut(t *testing.T) {
 		})
 	}
 }
+
+func TestCrashMarksOnlyARevisionThatHasJustRolledOut(t *testing.T) {
+	for name, c := range map[string]struct {
+		deployment *appsv1.Deployment
+		age        time.Duration
+		want       bool
+	}{
+		"a crash soon after the rollout":      {atRevision(2, fixture.Counts(3, 3, 2)), crashWindow, true},
+		"a later crash":                       {atRevision(2, fixture.Counts(3, 3, 2)), crashWindow + time.Second, false},
+		"a crash during the next rollout":     {atRevision(3, fixture.Counts(4, 1, 3)), time.Minute, false},
+		"a crash of the next revision's pods": {atRevision(3, fixture.Counts(3, 3, 0)), time.Minute, false},
+	} {
+		stored := []v1alpha1.Revision{{Number: 2, Time: metav1.NewTime(fixture.Start.Add(-c.age))}}
+		history := History{revisions: stored}
+		if got := history.MarkCrash(c.deployment, fixture.Start); got[0].Crashed != c.want || stored[0].Crashed {
+			t.Errorf("%s: got %+v from %+v", name, got, stored)
+		}
+	}
+}

@@ -44,6 +44,9 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 			Expect(conditionOf(s.application(ctx, name), v1alpha1.ConditionStalled)).To(Equal("absent"))
 		}
 
+		Expect(s.application(ctx, "crash").Status.History).To(ConsistOf(HaveField("Crashed", true)))
+		Expect(s.application(ctx, "tag").Status.History).To(ConsistOf(HaveField("Crashed", false)))
+
 		By("correcting the causes")
 		Expect(env.Client.Delete(ctx, crashing)).To(Succeed())
 		s.apply(ctx, "tag", "image: '"+goodImage+"', replicas: 3")

@@ -3,12 +3,16 @@ package upgrade
 import (
 	"fmt"
 	"path/filepath"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/podstatuses"
 )
 
 // This happens when an upgrade omits the CRD, for example because Helm never updates CRDs.
@@ -57,5 +61,23 @@ var _ = Describe("A new operator under the CRD of an earlier release", func() {
 		applyManifests(ctx, "crd")
 		Eventually(func() []v1alpha1.Revision { return release().Status.History }).Should( // the API server loads the CRD a moment later
 			ContainElements(HaveField("Image", "registry.example/web:1"), HaveField("Image", "registry.example/web:3")))
+	})
+
+	It("reports a crash loop, and keeps the history without the mark that the CRD lacks", func(ctx SpecContext) {
+		start(ctx, harness.Options{Controllers: true, Manifests: release("8ca0c967").manifests()})
+		namespace, err := env.CreateNamespace(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(v1alpha1.SchemeGroupVersion.Version, "web", "registry.example/web:1"))).To(Succeed())
+		Eventually(read).WithContext(ctx).WithArguments(namespace, "web").Should(HaveField("Status.Phase", v1alpha1.PhaseRunning))
+
+		pods := &corev1.PodList{}
+		Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+		crashing, recorded := pods.Items[0].DeepCopy(), podstatuses.Load("crash-loop", time.Now())
+		crashing.Status.Conditions, crashing.Status.ContainerStatuses = recorded.Conditions, recorded.ContainerStatuses
+		Expect(env.Client.Status().Patch(ctx, crashing, client.MergeFrom(&pods.Items[0]))).To(Succeed())
+		Eventually(read).WithContext(ctx).WithArguments(namespace, "web").Should(HaveField("Status", And(
+			HaveField("Message", ContainSubstring("keeps exiting")), HaveField("History", ConsistOf(HaveField("Crashed", false))))))
+		Expect(notes(ctx, namespace, "web", v1alpha1.ReasonDefinitionOutdated)).To(BeEmpty())
 	})
 })

@@ -6332,6 +6332,11 @@ spec:
                   description: Revision is a pod template of the Deployment that has
                     rolled out.
                   properties:
+                    crashed:
+                      description: |-
+                        crashed is true if a container of the revision kept exiting within ten minutes of that time. By default, a rollback
+                        does not return to such a revision.
+                      type: boolean
                     generation:
                       description: generation is the Application's metadata.generation
                         when the revision first rolled out.

@@ -56,6 +56,8 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	case err != nil:
 	case standing == Failing:
 		p.warn("the pods of revision %d are failing", number)
+	case standing == Crashed:
+		p.warn("revision %d crashed soon after its rollout", number)
 	case standing != Served && len(app.Status.History) > 0:
 		p.warn("revision %d is not in status.history, so it may never have rolled out", number)
 	}

@@ -25,6 +25,8 @@ const (
 	Unknown
 	// Incomplete means that the revision never started, or stalled halfway. Only --to-revision restores it.
 	Incomplete
+	// Crashed means that a container kept exiting soon after the rollout. Only --to-revision restores it.
+	Crashed
 	// Failing means that the revision's pods are failing now, even if it has served. Only --to-revision restores it.
 	Failing
 )
@@ -78,17 +80,20 @@ func HasEarlierRevision(s *state.State) bool {
 // StandingOf judges one of the Deployment's ReplicaSets. The cases are ordered by the strength of their evidence.
 func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 	number, history := revision.Number(rs), s.App.Status.History
-	_, isRecorded := revision.Recorded(s.App, rs)
+	entry, isRecorded := revision.Recorded(s.App, rs)
+	runsAll := rs.Status.AvailableReplicas >= max(ptr.Deref(s.Deployment.Spec.Replicas, 1), 1)
 	switch {
 	case isFailing(s, rs):
 		return Failing
+	case entry.Crashed && (!runsAll || s.PodsErr != nil): // otherwise its pods show that it has recovered
+		return Crashed
 	case isRecorded:
 		return Served
 	case slices.ContainsFunc(s.ReplicaSets, func(other appsv1.ReplicaSet) bool {
 		return revision.Number(&other) < number && hasAvailablePods(&other)
 	}):
 		return Incomplete // it has not replaced its predecessor
-	case rs.Status.AvailableReplicas >= max(ptr.Deref(s.Deployment.Spec.Replicas, 1), 1):
+	case runsAll:
 		return Served // the operator records a revision only with its next write
 	case len(history) > 0 && number > history[0].Number, rs.Status.Replicas > 0 && !hasAvailablePods(rs):
 		return Incomplete

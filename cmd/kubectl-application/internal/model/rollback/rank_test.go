@@ -31,26 +31,30 @@ func TestRankPrefersRevisionsThatServedAndOmitsBadOnes(t *testing.T) {
 		history, want []int64
 		pods          pods
 		isForbidden   bool
+		// crashed is the revision that the operator has marked.
+		crashed int64
 	}{
-		"healthy releases":                 {history: []int64{1, 2, 3}, pods: pods{2: {healthy, healthy}}, want: []int64{3, 2, 1}},
-		"revisions older than the history": {history: []int64{3}, want: []int64{3, 2, 1}},
-		"release that never started":       {history: []int64{1, 3}, want: []int64{3, 1}},
-		"rollout that is not recorded yet": {history: []int64{1}, pods: pods{2: {healthy, healthy}}, want: []int64{3, 1}},
-		"stalled beside its predecessor":   {history: []int64{1}, pods: pods{{healthy}, {healthy}, {unpullable}}, want: []int64{1}},
-		"stalled without its predecessor":  {history: []int64{1}, pods: pods{1: {healthy}, 2: {unpullable}}, want: []int64{1}},
-		"stalled without a history":        {pods: pods{{healthy}, {healthy}, {unpullable}}, want: []int64{1}},
-		"unknown revision with pods":       {pods: pods{1: {healthy}, 2: {pending}}, want: []int64{2, 1}},
-		"crash loop after the rollout":     {history: []int64{1, 2}, pods: pods{1: {brieflyReady, brieflyReady}, 2: {unpullable}}, want: []int64{1}},
-		"image deleted after the rollout":  {history: []int64{1, 2}, pods: pods{1: {unpullable, pending}}, want: []int64{1}},
-		"one bad pod beside a healthy one": {history: []int64{1, 2}, pods: pods{1: {unpullable, healthy}}, want: []int64{2, 1}},
-		"pods that wait for a node":        {history: []int64{1, 2}, pods: pods{1: {pending, pending}}, want: []int64{2, 1}},
-		"unready pods that cannot be read": {history: []int64{1, 2}, pods: pods{1: {unpullable}}, isForbidden: true, want: []int64{1}},
-		"ready pods that cannot be read":   {history: []int64{1, 2}, pods: pods{1: {healthy}}, isForbidden: true, want: []int64{2, 1}},
+		"healthy releases":                    {history: []int64{1, 2, 3}, pods: pods{2: {healthy, healthy}}, want: []int64{3, 2, 1}},
+		"revisions older than the history":    {history: []int64{3}, want: []int64{3, 2, 1}},
+		"release that never started":          {history: []int64{1, 3}, want: []int64{3, 1}},
+		"rollout that is not recorded yet":    {history: []int64{1}, pods: pods{2: {healthy, healthy}}, want: []int64{3, 1}},
+		"stalled beside its predecessor":      {history: []int64{1}, pods: pods{{healthy}, {healthy}, {unpullable}}, want: []int64{1}},
+		"stalled without its predecessor":     {history: []int64{1}, pods: pods{1: {healthy}, 2: {unpullable}}, want: []int64{1}},
+		"stalled without a history":           {pods: pods{{healthy}, {healthy}, {unpullable}}, want: []int64{1}},
+		"unknown revision with pods":          {pods: pods{1: {healthy}, 2: {pending}}, want: []int64{2, 1}},
+		"crash loop after the rollout":        {history: []int64{1, 2}, pods: pods{1: {brieflyReady, brieflyReady}, 2: {unpullable}}, want: []int64{1}},
+		"image deleted after the rollout":     {history: []int64{1, 2}, pods: pods{1: {unpullable, pending}}, want: []int64{1}},
+		"crash before an automatic rollback":  {history: []int64{1, 2, 3}, crashed: 2, pods: pods{2: {healthy, healthy}}, want: []int64{3, 1}},
+		"crash, and pods that have recovered": {history: []int64{1, 2}, crashed: 2, pods: pods{1: {healthy, healthy}}, want: []int64{2, 1}},
+		"one bad pod beside a healthy one":    {history: []int64{1, 2}, pods: pods{1: {unpullable, healthy}}, want: []int64{2, 1}},
+		"pods that wait for a node":           {history: []int64{1, 2}, pods: pods{1: {pending, pending}}, want: []int64{2, 1}},
+		"unready pods that cannot be read":    {history: []int64{1, 2}, pods: pods{1: {unpullable}}, isForbidden: true, want: []int64{1}},
+		"ready pods that cannot be read":      {history: []int64{1, 2}, pods: pods{1: {healthy}}, isForbidden: true, want: []int64{2, 1}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &state.State{App: &v1alpha1.Application{}, Deployment: &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Replicas: new(int32(2))}}, PodsReadAt: now}
 			for _, number := range c.history {
-				s.App.Status.History = append(s.App.Status.History, v1alpha1.Revision{Number: number})
+				s.App.Status.History = append(s.App.Status.History, v1alpha1.Revision{Number: number, Crashed: number == c.crashed})
 			}
 			for i, statuses := range c.pods {
 				rs := revisionOf(t, i+1, "image: a", "")

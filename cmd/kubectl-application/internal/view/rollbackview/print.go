@@ -99,6 +99,8 @@ func noteOn(p *rollback.Plan, number int64) string {
 		return "current"
 	case rollback.StandingOf(p.State, replicaSet) == rollback.Failing:
 		return "its pods are failing"
+	case rollback.StandingOf(p.State, replicaSet) == rollback.Crashed:
+		return "crashed"
 	}
 	return ""
 }
