@@ -148,7 +148,7 @@ func TestJSONNamesOfFieldsAreStable(t *testing.T) {
 			"replicas port portName servicePort expose serviceName autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
 		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address optionalChildren deploymentStatus history " +
 			"mutationDigest serviceStatus conditions conflictCount conflicts"},
-		{reflect.TypeFor[v1alpha1.Revision](), "number generation image time"},
+		{reflect.TypeFor[v1alpha1.Revision](), "number generation image time crashed"},
 		{reflect.TypeFor[v1alpha1.FieldConflict](), "kind name field manager operation subresource apiVersion"},
 	} {
 		var names []string
