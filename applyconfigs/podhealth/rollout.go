@@ -23,7 +23,7 @@ type Rollout struct {
 	// Paused is set if spec.paused holds the rollout back. A pause does not prevent scaling.
 	Paused bool
 
-	// Step says what the counts of pods show, whatever the Reason, such as "has rolled out". It contains no count.
+	// Step describes the counts of pods, regardless of the Reason, such as "has rolled out". It contains no count.
 	Step string
 	// Replaced is set if all desired pods exist, and no pod has an old template. Complete is set if they are also available.
 	Replaced, Complete bool

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Standing is what is known about the health of a revision. A rollback prefers the lower values.
+// Standing is the known health of a revision. A rollback prefers the lower values.
 type Standing int
 
 const (
