@@ -31,9 +31,6 @@ const (
 	Failing
 )
 
-// shortRun is the longest run after which an exit suggests a crash loop. The kubelet resets its back-off after that time.
-const shortRun = 10 * time.Minute
-
 // Ranked is a ReplicaSet with its standing.
 type Ranked struct {
 	ReplicaSet *appsv1.ReplicaSet
@@ -124,7 +121,7 @@ func healthOf(pod *corev1.Pod, now time.Time) int {
 	switch {
 	case slices.ContainsFunc(findings, func(f podhealth.Finding) bool {
 		// A container in a crash loop is ready between its exits.
-		return f.Container != nil && (f.Failing || f.Exit != nil && f.Summary != "" && f.Exit.FinishedAt.Sub(f.Exit.StartedAt.Time) < shortRun)
+		return f.Container != nil && (f.Failing || f.Summary != "" && state.IsEarlyExit(f.Exit))
 	}):
 		return -1
 	case slices.ContainsFunc(findings, func(f podhealth.Finding) bool { return f.Summary != "" }):

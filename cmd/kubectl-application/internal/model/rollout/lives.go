@@ -6,14 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
-)
 
-const (
-	// longRun is how long a container must have run for its exit to be no part of a crash loop. The kubelet, too, resets
-	// its back-off then.
-	longRun = 10 * time.Minute
-	// startUp is how long a running container may be unready before it counts as failing.
-	startUp = 15 * time.Second
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // life is the observed past of a pod.
@@ -85,18 +79,18 @@ func (t *Tracker) upSince(pod *corev1.Pod, now time.Time) time.Time {
 // isCrashing reports whether a container has exited, and has not recovered. It has recovered once it has outlived its
 // previous run, twice over if it has restarted more than once, or once it has made its pod ready for the first time.
 func (t *Tracker) isCrashing(pod *corev1.Pod, container *corev1.ContainerStatus, now time.Time) bool {
-	state, last := container.State, container.LastTerminationState.Terminated
+	running, last := container.State.Running, container.LastTerminationState.Terminated
 	switch {
 	case isAboutToRestart(container):
 		return true
-	case state.Running == nil, last == nil, t.lives[pod.UID].restartsToReady == restartsOf(pod):
+	case running == nil, !state.IsEarlyExit(last), t.lives[pod.UID].restartsToReady == restartsOf(pod):
 		return false
 	}
-	started, lifetime := state.Running.StartedAt.Time, last.FinishedAt.Sub(last.StartedAt.Time)
+	started, lifetime := running.StartedAt.Time, last.FinishedAt.Sub(last.StartedAt.Time)
 	if seen := t.restarts[containerKey{pod.UID, container.Name}]; seen.hasRisen {
 		started = seen.at
 	}
-	return lifetime <= longRun && now.Sub(started) <= lifetime*time.Duration(min(container.RestartCount, 2))
+	return now.Sub(started) <= lifetime*time.Duration(min(container.RestartCount, 2))
 }
 
 // hasCrashing reports whether one of the pods has a container that is crashing.
@@ -106,12 +100,10 @@ func (t *Tracker) hasCrashing(pods []*corev1.Pod, now time.Time) bool {
 	})
 }
 
-// hasUnready reports whether one of the pods has a container that has had time to start, and is not ready.
+// hasUnready reports whether one of the pods has a container that is not ready, and has restarted or had time to start.
 func hasUnready(pods []*corev1.Pod, now time.Time) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
-		return slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool {
-			running := c.State.Running
-			return !c.Ready && (c.RestartCount > 0 || running != nil && now.Sub(running.StartedAt.Time) >= startUp)
-		})
+		return state.FailsProbe(pod, now) ||
+			slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool { return !c.Ready && c.RestartCount > 0 })
 	})
 }

@@ -59,6 +59,17 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		s.Deployment.Spec.Replicas = new(int32(2))
 		s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{UID: "later", OwnerReferences: s.Pods[0].OwnerReferences}})
 	}
+	// laterPodRuns adds a pod whose container, or else init container, has run for a minute and is not ready.
+	laterPodRuns := func(isInit bool) edit {
+		return func(s *state.State) {
+			laterPod(s)
+			pod := &s.Pods[len(s.Pods)-1].Status
+			pod.ContainerStatuses = []corev1.ContainerStatus{{Name: "app", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: atSecond(-60)}}}}
+			if isInit {
+				pod.InitContainerStatuses, pod.ContainerStatuses = pod.ContainerStatuses, nil
+			}
+		}
+	}
 	noPods := func(s *state.State) { s.Pods, s.PodsErr = nil, errors.New("forbidden") }
 	completionOf := func(name string) edit {
 		return func(s *state.State) {
@@ -115,6 +126,10 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		"a node that stops reporting": {reads: []read{{0, []edit{
 			ready(0), inHistory(2, 2, "a:2", -time.Second), notAvailable, func(s *state.State) { s.Pods[0].Status.Conditions[0].Status = corev1.ConditionFalse },
 		}, Pending, ""}}, refusal: "none of its containers is failing"},
+		"an additional pod that fails its probe": {reads: []read{{0, []edit{ready(0), inHistory(2, 2, "a:2", -time.Second), laterPodRuns(false)}, Pending, ""}}},
+		"an additional pod with a slow init container": {
+			reads: []read{{0, []edit{ready(0), inHistory(2, 2, "a:2", -time.Second), laterPodRuns(true)}, Pending, ""}}, refusal: "only additional pods",
+		},
 
 		"a pod that is ready between its crashes": {reads: []read{
 			{0, []edit{ready(0)}, Pending, ""}, {20, []edit{ready(20), restarted(2, 20, 5), oldPodsServe}, Pending, ""},
