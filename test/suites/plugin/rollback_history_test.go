@@ -12,7 +12,8 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/test/support/podlives"
 )
 
 // podChoices are the parts of a generated spec that reach the pod template. Different choices give different templates.
@@ -38,9 +39,12 @@ type modelRevision struct {
 type releaseHistory struct {
 	random         *rand.Rand
 	mode, strategy string
+	replicas       int
 	isLongForm     bool
 	// mayRename allows changes of containerName instead of manually added variables, which a new name would remove.
 	mayRename bool
+	// selector is the YAML of the field that an adoption adds to the file.
+	selector string
 
 	file                 podChoices
 	images, foreignEdits int
@@ -50,7 +54,8 @@ type releaseHistory struct {
 
 func newReleaseHistory(seed uint64) *releaseHistory {
 	h := &releaseHistory{random: rand.New(rand.NewPCG(seed, 0)), file: podChoices{containerName: "app", portName: "app", port: 8080}}
-	h.mode, h.strategy = h.pick(clientSide, serverSide), h.pick("RollingUpdate", "Recreate")
+	h.mode, h.strategy = h.pick(clientSide, serverSide), h.pick("type: RollingUpdate", "type: Recreate", "rollingUpdate: {maxSurge: 0, maxUnavailable: 1}")
+	h.replicas = 1 + h.random.IntN(2)
 	h.isLongForm, h.mayRename = h.random.IntN(2) == 0, h.random.IntN(2) == 0
 	return h
 }
@@ -113,8 +118,8 @@ func (h *releaseHistory) spec() string {
 		short = ""
 		template = optional("metadata: {labels: {%s}}", f.labels) + fmt.Sprintf("spec: {%scontainers: [{%sname: %s}, %s]}", pod, main, f.containerName, f.sidecars)
 	}
-	return fmt.Sprintf("{image: '%s', containerName: %s, port: %d, portName: '%s', servicePort: 80, expose: ClusterIP, %sdeployment: {spec: {%sstrategy: {type: %s}}}}",
-		f.image, f.containerName, f.port, f.portName, short, optional("template: {%s}", template), h.strategy)
+	return fmt.Sprintf("{image: '%s', replicas: %d, containerName: %s, port: %d, portName: '%s', servicePort: 80, expose: ClusterIP, %sdeployment: {spec: {%s%s, strategy: {%s}}}}",
+		f.image, h.replicas, f.containerName, f.port, f.portName, optional("selector: %s", h.selector)+short, optional("template: {%s}", template), h.deadline(), h.strategy)
 }
 
 // record waits for the rollout of the Deployment's pod template, as far as it can get, and adds it to the model.
@@ -227,15 +232,18 @@ func templateOfSpec(ctx context.Context) corev1.PodTemplateSpec {
 	return template
 }
 
-var _ = DescribeTable("A rollback restores the last pod template that worked in a random history of releases", withControllers,
+var _ = DescribeTable("In a random history of releases, a rollback and the CI job return to the last pod template that worked", withControllers,
 	func(ctx SpecContext, seed uint64) {
 		for _, name := range []string{"c-1", "c-2"} {
-			Expect(env.Client.Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})).To(Succeed())
+			Expect(env.Client.Create(ctx, configMap(name))).To(Succeed())
 		}
 		h := newReleaseHistory(seed)
+		if h.random.IntN(4) == 0 {
+			h.adopt(ctx)
+		}
 		h.editFile("a")
 		h.release(ctx)
-		for range 1 + h.random.IntN(5) {
+		for range 1 + h.random.IntN(4) {
 			h.step(ctx)
 		}
 		if h.random.IntN(4) == 0 {
@@ -247,9 +255,13 @@ var _ = DescribeTable("A rollback restores the last pod template that worked in 
 		By("applying the file again")
 		applyFile(ctx, h.mode, h.spec())
 		Expect(h.specOnServer(ctx)).To(MatchJSON(released))
-		h.editFile("a")
-		h.release(ctx)
-		Expect(theContainer(ctx).Image).To(Equal(h.file.image))
+
+		p := &pipeline{releaseHistory: h, pods: startPodDriver(ctx)}
+		p.releaseServing(ctx, podlives.Healthy)
+		for range 1 + h.random.IntN(2) {
+			p.step(ctx)
+		}
+		p.releaseServing(ctx, podlives.Healthy)
 	},
-	seedEntries("ROLLBACK_SEEDS", "1-10"),
+	seedEntries("ROLLBACK_SEEDS", "1-6"),
 )

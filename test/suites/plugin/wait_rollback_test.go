@@ -13,9 +13,9 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/test/support/faultproxy"
+	"mycompany.io/application-operator/test/support/podlives"
 )
 
 // runManualJob runs the CI job of the manual in a directory whose app.yaml has the spec. To be quick, it watches
@@ -68,18 +68,62 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))
 	})
 
+	imageOnly := func(image string) string { return "{image: '" + image + "', replicas: 2}" }
+
 	It("watches the new pods, rolls back at their third restart, and passes the next release", func(ctx SpecContext) {
+		startPodDriver(ctx)
 		givenRolledOut(ctx, "{image: 'a:1'}")
-		applySpec(ctx, "{image: 'a:2'}")
-		session := startWait(ctx, "web", flag)
-		Eventually(ctx, session.Out).Should(gbytes.Say("waiting until the new pods have been ready for 1m0s"))
-		setPodStatus(ctx, "a:2", "crash-loop", time.Now(), func(c *corev1.ContainerStatus) { c.RestartCount = 3 })
-		Eventually(ctx, session).Should(gexec.Exit(1))
-		Expect(session.Err).To(gbytes.Say("has restarted 3 times"))
-		Expect(theContainer(ctx).Image).To(Equal("a:1"))
+		for _, story := range []podlives.Story{podlives.Crash, podlives.LivenessKill} {
+			applySpec(ctx, imageOnly(story.Image("2")))
+			r := plugin(ctx, "wait", "web", flag)
+			Expect(r.code).To(Equal(1))
+			Expect(r.stderr).To(ContainSubstring("has restarted 3 times"))
+			Expect(theContainer(ctx).Image).To(Equal("a:1"))
+		}
 
 		givenRolledOut(ctx, "{image: 'a:3'}")
 		Expect(succeeds(ctx, "wait", "web", flag, "--timeout=1s")).To(ContainSubstring("--timeout has passed, so its pods were watched for only"))
+	})
+
+	It("returns past a release that crashed after its rollout, and so does a later rollback", func(ctx SpecContext) {
+		pods, crashing := startPodDriver(ctx), podlives.JustReady.Image("2")
+		givenRolledOut(ctx, imageOnly("a:0"))
+		givenRolledOut(ctx, imageOnly("a:1"))
+		givenRolledOut(ctx, imageOnly(crashing))
+		pods.Switch(podlives.Crash)
+		awaitCrashMark(ctx, crashing)
+
+		Expect(runManualJob(ctx, failing).code).To(Equal(1))
+		Expect(theContainer(ctx).Image).To(Equal("a:1"))
+		awaitHistory(ctx)
+		succeeds(ctx, "rollback", "web", "--yes")
+		awaitServing(ctx, "a:0")
+	})
+
+	It("keeps a release that has rolled out if its node stops reporting, or if it has restarted once", func(ctx SpecContext) {
+		pods := startPodDriver(ctx)
+		givenRolledOut(ctx, imageOnly("a:1"))
+		givenRolledOut(ctx, imageOnly("a:2"))
+		setPodStatus(ctx, "a:2", "one-restart-then-healthy", time.Now())
+		r := plugin(ctx, "wait", "web", flag, "--timeout=3s")
+		Expect(r.stderr).To(ContainSubstring("was not rolled back"))
+		Expect(theApplication(ctx).Spec.Image).To(Equal("a:2"))
+
+		givenRolledOut(ctx, imageOnly(podlives.Healthy.Image("3")))
+		pods.Switch(podlives.LostNode)
+		Eventually(ctx, theDeployment).Should(HaveField("Status.AvailableReplicas", BeZero()))
+		r = plugin(ctx, "wait", "web", flag, "--timeout=3s")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring("was not rolled back"), ContainSubstring("NodeNotReady")))
+		Expect(theApplication(ctx).Spec.Image).To(Equal(podlives.Healthy.Image("3")))
+	})
+
+	It("rolls back although the spec sets the label pod-template-hash", func(ctx SpecContext) {
+		for _, image := range []string{"a:1", "a:2"} {
+			givenRolledOut(ctx, "{image: '"+image+"', podLabels: {pod-template-hash: abc}}")
+		}
+		succeeds(ctx, "rollback", "web", "--yes")
+		awaitServing(ctx, "a:1")
 	})
 
 	It("keeps the progress deadline of a return to an earlier template under the strategy Recreate", func(ctx SpecContext) {

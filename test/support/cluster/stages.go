@@ -14,6 +14,9 @@ import (
 // reason ImagePullBackOff.
 const BrokenImage = "does-not-exist"
 
+// ScriptedImage is the registry of images whose Pods kwok never starts, so that a test can write their status.
+const ScriptedImage = "scripted.example"
+
 // brokenImageStage is the kwok stage that reports ImagePullBackOff for Pods with a broken image.
 //
 //go:embed stage-image-pull-back-off.yaml
@@ -32,7 +35,7 @@ func stagesFrom(upstream []byte) ([]byte, error) {
 			continue
 		}
 		found = true
-		changed, err := withoutBrokenImages(stage)
+		changed, err := withoutSpecialImages(stage)
 		if err != nil {
 			return nil, fmt.Errorf("change kwok's stage %s: %w", stage.GetName(), err)
 		}
@@ -50,15 +53,15 @@ func stagesFrom(upstream []byte) ([]byte, error) {
 	return result.Bytes(), nil
 }
 
-// withoutBrokenImages changes a stage's selector to exclude Pods with a broken image. Selector keys are jq queries.
-func withoutBrokenImages(stage unstructured.Unstructured) ([]byte, error) {
+// withoutSpecialImages changes a stage's selector to exclude Pods with a broken or scripted image. Selector keys are jq queries.
+func withoutSpecialImages(stage unstructured.Unstructured) ([]byte, error) {
 	fields := []string{"spec", "selector", "matchExpressions"}
 	expressions, _, err := unstructured.NestedSlice(stage.Object, fields...)
 	if err != nil {
 		return nil, err
 	}
 	expressions = append(expressions, map[string]any{
-		"key":      fmt.Sprintf(".spec.containers.[].image | select( contains(%q) )", BrokenImage),
+		"key":      fmt.Sprintf(".spec.containers.[].image | select( contains(%q) or startswith(%q) )", BrokenImage, ScriptedImage+"/"),
 		"operator": "DoesNotExist",
 	})
 	if err := unstructured.SetNestedSlice(stage.Object, expressions, fields...); err != nil {
