@@ -43,6 +43,9 @@ func (s *Set) refresh(ctx context.Context, c *child) bool {
 		}
 		c.plan, c.final, c.result.Bridged = planned.Apply, nil, false
 	}
+	if found := c.result.Found; found != nil && found.GetGeneration() == live.GetGeneration() {
+		c.result.Found = live // its status may show a complete rollout, which the repeated write is about to hide
+	}
 	s.observe(c, live)
 	return true
 }

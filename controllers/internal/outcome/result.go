@@ -21,7 +21,7 @@ type Result struct {
 	Outcome Action
 	// Live is the latest known state of the object. It is nil if there is none that the Application controls or may adopt.
 	Live ownership.Object
-	// Found is the object as the reconcile read it, before any write. It is nil if none existed.
+	// Found is the object as the reconcile last read it, before any write to its spec. It is nil if none existed.
 	Found ownership.Object
 	// Former is set for a child with a former name, which is only pruned.
 	Former bool

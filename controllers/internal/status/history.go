@@ -64,6 +64,8 @@ func (h *History) Observe(app *v1alpha1.Application, results []*outcome.Result, 
 	if result.InSync() {
 		h.applied = app.Generation
 	}
+	// The rollout may have ended during the reconcile. The write that reports it is the last one, so it needs the revision.
+	h.record(app, live, now)
 	return h.revisions
 }
 

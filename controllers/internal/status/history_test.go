@@ -44,6 +44,9 @@ func TestHistoryListsRevisionsOfCurrentDeploymentThatRolledOut(t *testing.T) {
 		{"the revision that an apply replaces is added, and kept until it is written", nil, []outcome.Result{
 			{Outcome: outcome.Configured, Found: atRevision(7), Live: atRevision(7, outdated)}, unchanged(atRevision(8, fixture.Counts(4, 1, 3))),
 		}, []int64{7}},
+		{"a rollout that ends during a reconcile is added, because that reconcile reports it", nil, []outcome.Result{
+			{Outcome: outcome.Unchanged, Found: atRevision(1, fixture.Counts(3, 3, 2)), Live: atRevision(1)},
+		}, []int64{1}},
 		{"the eleventh revision replaces the oldest", []int64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10}, []outcome.Result{unchanged(atRevision(11))},
 			[]int64{2, 3, 4, 5, 6, 7, 8, 9, 10, 11}},
 		{"an unreadable Deployment keeps its history", []int64{1}, []outcome.Result{{ReadFailed: true}}, []int64{1}},

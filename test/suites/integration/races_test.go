@@ -134,6 +134,22 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		}),
 	)
 
+	It("records a revision whose rollout ends just before the apply of the next release", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1, replicas: 1}")
+		Expect(env.MergeYAML(ctx, "controller", deploymentStub(), "{metadata: {annotations: {deployment.kubernetes.io/revision: '1'}}}")).To(Succeed())
+		waitForQuiet()
+		rolledOut := fmt.Appendf(nil, `{"status": {"observedGeneration": %d, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1}}`,
+			mustGet(ctx, deployment).Generation)
+		addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
+			Expect(env.Client.Status().Patch(ctx, deploymentStub(), client.RawPatch(types.MergePatchType, rolledOut))).To(Succeed())
+			return true
+		})
+		write(ctx, "{image: registry.example/web:2, replicas: 1}")
+		eventuallySynced(ctx)
+		Expect(mustGet(ctx, application).Status.History).To(ConsistOf(And(
+			HaveField("Image", "registry.example/web:1"), HaveField("Generation", int64(1)))))
+	})
+
 	It("reports ApplyFailed while status writes overtake every apply, and recovers afterwards", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		waitForQuiet()
