@@ -170,7 +170,13 @@ var newReplicaSet = regexp.MustCompile(`[Rr]eplica ?[Ss]et "[a-z0-9.-]+-([a-z0-9
 
 // selectorOf selects the pods of the current template if the Deployment's conditions name its ReplicaSet, and otherwise
 // all its pods. Old pods would fill the pages, and may have failures that the rollout is about to fix.
+//
+// The record of a complete rollout may name another ReplicaSet: the Deployment controller keeps it after a return to an
+// earlier template without surge pods. It replaces the record once a rollout makes progress beside old pods.
 func selectorOf(deployment *appsv1.Deployment) (labels.Selector, error) {
+	if !podhealth.RolloutOf(deployment).CompletedAt.IsZero() {
+		return metav1.LabelSelectorAsSelector(deployment.Spec.Selector)
+	}
 	selector := deployment.Spec.Selector.DeepCopy()
 	for _, c := range deployment.Status.Conditions {
 		if m := newReplicaSet.FindStringSubmatch(c.Message); m != nil && c.Type == appsv1.DeploymentProgressing {

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -17,6 +18,18 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		for _, name := range []string{"tag", "crash"} {
 			s.apply(ctx, name, "image: '"+goodImage+"', replicas: 3")
 			s.expectReady(ctx, name)
+		}
+		// After a return to an earlier ReplicaSet without surge pods, the condition Progressing still describes the previous rollout.
+		withoutSurge := map[string]string{"recreate": "{type: Recreate}", "no-surge": "{rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}"}
+		release := func(name, image string) {
+			s.apply(ctx, name, "image: '"+image+"', replicas: 1, deployment: {spec: {strategy: "+withoutSurge[name]+"}}")
+		}
+		for name := range withoutSurge {
+			release(name, brokenImage)
+			Eventually(s.pods).WithContext(ctx).WithArguments(name).Should(HaveLen(1))
+			release(name, goodImage)
+			s.expectReady(ctx, name)
+			release(name, brokenImage)
 		}
 		s.apply(ctx, "tag", "image: '"+brokenImage+"', replicas: 3")
 		s.apply(ctx, "large", "image: '"+goodImage+"', resources: {requests: {cpu: '9000'}}")
@@ -39,6 +52,7 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		for name, cause := range map[string]string{
 			"tag": "container app cannot pull its image (ImagePullBackOff)", "large": "Unschedulable", "crash": "container app keeps exiting with exit code 3",
 			"gate": "scheduling gate example.com/queue holds them back", "claim": "PersistentVolumeClaim absent, which does not exist",
+			"recreate": "container app cannot pull its image", "no-surge": "container app cannot pull its image",
 		} {
 			Eventually(func() string { return s.application(ctx, name).Status.Message }).WithContext(ctx).Should(ContainSubstring(cause))
 			Expect(conditionOf(s.application(ctx, name), v1alpha1.ConditionStalled)).To(Equal("absent"))
@@ -46,6 +60,16 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 
 		Expect(s.application(ctx, "crash").Status.History).To(ConsistOf(HaveField("Crashed", true)))
 		Expect(s.application(ctx, "tag").Status.History).To(ConsistOf(HaveField("Crashed", false)))
+
+		By("returning to the working ReplicaSet")
+		returned := time.Now().Truncate(time.Second)
+		for name := range withoutSurge {
+			Expect(s.deployment(ctx, name).Status.Conditions).To(ContainElement(HaveField("Reason", "NewReplicaSetAvailable")))
+			release(name, goodImage)
+			Expect(s.expectReady(ctx, name).Status.History).To(HaveExactElements(
+				And(HaveField("Number", int64(2)), HaveField("Time.Time", BeTemporally("<", returned))),
+				And(HaveField("Number", int64(4)), HaveField("Time.Time", BeTemporally(">=", returned)))))
+		}
 
 		By("correcting the causes")
 		Expect(env.Client.Delete(ctx, crashing)).To(Succeed())
