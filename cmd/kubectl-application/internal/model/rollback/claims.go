@@ -20,7 +20,7 @@ func (p *Plan) findClaims() {
 	removed := p.child.Intent.Fields().Difference(after.Intent.Fields())
 	modified := fieldpath.NewSet()
 	visitDifferences(p.child.Intent.Fields().Leaves(), nil, p.child.Intent.Object().Object, after.Intent.Object().Object, func(path fieldpath.Path) {
-		if !ownership.IsKey(path) && after.Intent.Fields().Has(path) && !reflect.DeepEqual(p.child.DesiredAt(path), after.DesiredAt(path)) {
+		if !ownership.IsKey(path) && after.Intent.Fields().Has(path) {
 			modified.Insert(path)
 		}
 	})
@@ -39,13 +39,17 @@ func (p *Plan) findClaims() {
 	}
 }
 
-// visitDifferences visits the members of a set of fields below a path, except within the parts that two values have in common.
+// visitDifferences visits the members of a set of fields below a path in which two values differ.
 func visitDifferences(fields *fieldpath.Set, path fieldpath.Path, a, b any, visit func(fieldpath.Path)) {
 	if a != nil && reflect.DeepEqual(a, b) {
 		return
 	}
 	inA, inB := indexParts(path, a), indexParts(path, b)
-	fields.Members.Iterate(func(part fieldpath.PathElement) { visit(join(path, part)) })
+	fields.Members.Iterate(func(part fieldpath.PathElement) {
+		if !reflect.DeepEqual(inA(part), inB(part)) {
+			visit(join(path, part))
+		}
+	})
 	fields.Children.Iterate(func(part fieldpath.PathElement) {
 		inner, _ := fields.Children.Get(part)
 		visitDifferences(inner, join(path, part), inA(part), inB(part), visit)

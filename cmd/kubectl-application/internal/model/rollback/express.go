@@ -11,7 +11,6 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
@@ -119,8 +118,21 @@ func (e *editor) isSupported(shortField string) (bool, error) {
 
 // setValues writes each value of the target that the spec does not yield yet.
 func (e *editor) setValues() error {
-	unedited := e.edited.DeepCopy()
-	for _, c := range e.built.changesTo(e.target) {
+	if err := e.putChanges(e.built.changesTo(e.target)); err != nil {
+		return err
+	}
+	containers, main := spec.LongPath(containersPath), spec.LongPath(containerPath(e.child.App.ContainerName()))
+	if len(fieldsOf(ownership.ValueAt(e.edited.Object, main))) == 1 &&
+		!reflect.DeepEqual(ownership.ValueAt(e.edited.Object, containers), ownership.ValueAt(e.original.Object, containers)) {
+		e.remove(main) // only its name is left
+	}
+	return nil
+}
+
+func (e *editor) putChanges(changes []change) error {
+	placer, batch := newPlacer(e), spec.NewBatch(e.edited)
+	defer batch.Close()
+	for _, c := range changes {
 		if c.isOrder {
 			continue
 		}
@@ -129,21 +141,18 @@ func (e *editor) setValues() error {
 			obsolete = append(obsolete, spec.LongPath(field(podPath, "serviceAccount")))
 		}
 		if c.After != nil && (c.Before == nil || !e.isDefaultLabel(c.Path, c.After)) {
-			place, err := e.placeFor(c.Path, unedited)
+			place, err := placer.placeFor(c.Path)
 			if err != nil {
 				return err
 			}
-			spec.Put(e.edited, place, runtime.DeepCopyJSONValue(c.After))
+			batch.Put(place, runtime.DeepCopyJSONValue(c.After))
 			obsolete = slices.DeleteFunc(obsolete, place.Equals) // a spec that sets a field twice is invalid
 		}
 		for _, place := range obsolete {
-			e.remove(place)
+			if batch.Has(place) {
+				batch.Put(place, nil)
+			}
 		}
-	}
-	containers, main := spec.LongPath(containersPath), spec.LongPath(containerPath(e.child.App.ContainerName()))
-	if len(fieldsOf(ownership.ValueAt(e.edited.Object, main))) == 1 &&
-		!reflect.DeepEqual(ownership.ValueAt(e.edited.Object, containers), ownership.ValueAt(e.original.Object, containers)) {
-		e.remove(main) // only its name is left
 	}
 	return nil
 }
@@ -168,47 +177,6 @@ func (e *editor) places(path fieldpath.Path) []fieldpath.Path {
 	return []fieldpath.Path{spec.LongPath(path)}
 }
 
-// placeFor chooses between the short field and spec.deployment. A field stays where the Application has it. A new field
-// joins its nearest parent, or else follows the form of the other fields.
-func (e *editor) placeFor(path fieldpath.Path, application *unstructured.Unstructured) (fieldpath.Path, error) {
-	app := e.child.App
-	short, long := spec.ShortPath(app, path), spec.LongPath(path)
-	claims := field(field(containerPath(app.ContainerName()), "resources"), "claims")
-	if short == nil || managedfields.IsWithin(path, claims) { // the CRD rejects spec.resources.claims
-		return long, nil
-	}
-	for up := range len(short) - 1 { // up to the short field itself
-		inShort, inLong := ownership.ValueAt(application.Object, short[:len(short)-up]), ownership.ValueAt(application.Object, long[:len(long)-up])
-		switch {
-		case inLong != nil && (inShort == nil || up == 1 && e.followsItemOf(inLong, path)):
-			return long, nil
-		case inShort != nil:
-			return short, nil
-		}
-	}
-	shortField := *short[1].FieldName
-	if !conversion.FormOf(e.original, app).Uses(shortField) {
-		return long, nil
-	}
-	isSupported, err := e.isSupported(shortField)
-	if !isSupported {
-		return long, err
-	}
-	return short, nil
-}
-
-// followsItemOf reports whether a path is that of a list item which, in the target, follows one of the given items. The
-// items of a short field precede those of spec.deployment.
-func (e *editor) followsItemOf(items any, path fieldpath.Path) bool {
-	if !isItem(path) {
-		return false
-	}
-	list := path[:len(path)-1]
-	order := partsOf(list, e.target.at(list))
-	earlier := order[:slices.IndexFunc(order, path[len(path)-1].Equals)]
-	return slices.ContainsFunc(earlier, func(item fieldpath.PathElement) bool { return partOf(items, item) != nil })
-}
-
 // sort puts a list into the target's order in both forms. If it has that order already, the forms interleave wrongly. Then
 // spec.deployment gets the key of every item, because its order prevails.
 func (e *editor) sort(list fieldpath.Path) {
@@ -219,11 +187,12 @@ func (e *editor) sort(list fieldpath.Path) {
 	if moved {
 		return
 	}
-	long := spec.LongPath(list)
+	long, batch := spec.LongPath(list), spec.NewBatch(e.edited)
 	for _, item := range partsOf(list, model) {
 		key := (*item.Key)[0]
-		spec.Put(e.edited, field(join(long, item), key.Name), key.Value.Unstructured())
+		batch.Put(field(join(long, item), key.Name), key.Value.Unstructured())
 	}
+	batch.Close()
 	sortLike(list, itemsOf(ownership.ValueAt(e.edited.Object, long)), model)
 }
 
