@@ -34,6 +34,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &applicationv1alpha1.FieldConflictApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ParentReference"):
 		return &applicationv1alpha1.ParentReferenceApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Port"):
+		return &applicationv1alpha1.PortApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Revision"):
 		return &applicationv1alpha1.RevisionApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Route"):

@@ -51,7 +51,7 @@ func buildAutoscaler(app *v1alpha1.Application, _ buildInput) (any, error) {
 	}
 	config, err := convert[autoscalingv2ac.HorizontalPodAutoscalerSpecApplyConfiguration](spec)
 	return autoscalingv2ac.HorizontalPodAutoscaler(app.Name, app.Namespace).
-		WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(config), err
+		WithLabels(commonLabels(app)).WithOwnerReferences(controllerReference(app)).WithSpec(config), err
 }
 
 func cpuMetrics(percentage *int32) []autoscalingv2.MetricSpec {

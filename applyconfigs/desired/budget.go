@@ -41,7 +41,7 @@ func buildBudget(app *v1alpha1.Application, _ buildInput) (any, error) {
 	}
 	config, err := convert[policyv1ac.PodDisruptionBudgetSpecApplyConfiguration](spec)
 	return policyv1ac.PodDisruptionBudget(app.Name, app.Namespace).
-		WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(config), err
+		WithLabels(commonLabels(app)).WithOwnerReferences(controllerReference(app)).WithSpec(config), err
 }
 
 // observeBudget warns if even a fully available Deployment allows no eviction. The disruption controller rounds

@@ -57,13 +57,13 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 	if err != nil {
 		return nil, err
 	}
-	inShortFields, err := values.parse(types, app, invalid)
-	if err != nil {
-		return nil, err
-	}
 	for _, child := range Table {
 		if child.partial == nil && !child.Wanted(app) {
 			continue
+		}
+		inShortFields, err := values.parse(types, app, child, invalid)
+		if err != nil {
+			return nil, err
 		}
 		var config any
 		if child.Wanted(app) {
@@ -81,15 +81,15 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 		if merged == nil {
 			continue
 		}
-		written := stated
-		if child.ID == DeploymentID {
-			written = stated.Union(inShortFields)
+		written := stated.Union(inShortFields)
+		for name := range app.Spec.Labels {
+			written.Insert(fieldpath.MakePathOrDie("metadata", "labels", name))
 		}
 		_, defaults := operatorDefaults(app, child.Kind.Kind)
 		built[child.ID] = builtChild{config: merged, stated: stated, defaults: defaults.Difference(written).Union(rewrittenIn(written))}
 	}
 	if service, wanted := built[ServiceID]; wanted && lacksPorts(service.config) {
-		invalid.Add(partial.Problem{Path: "spec.expose", Message: "a Service needs a port: set spec.port, or ports in spec.service.spec.ports"})
+		invalid.Add(partial.Problem{Path: "spec.expose", Message: "a Service needs a port: set spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.spec.ports"})
 	}
 	if err := invalid.OrNil(); err != nil {
 		return nil, err

@@ -10,16 +10,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// completeContainer adds the name and the port to the main container, which holds the copied fields. It also removes
+// completeContainer adds the name and the ports to the main container, which holds the copied fields. It also removes
 // the empty values that count as unset.
 func completeContainer(app *v1alpha1.Application, c *corev1ac.ContainerApplyConfiguration) {
 	c.WithName(app.ContainerName())
-	if app.Spec.Port != nil {
-		port := corev1ac.ContainerPort().WithContainerPort(*app.Spec.Port)
-		if name := app.PortName(); name != "" {
-			port.WithName(name)
-		}
-		c.WithPorts(port)
+	for _, p := range portsOf(app) {
+		c.WithPorts(p.inContainer())
 	}
 
 	if c.Resources != nil && reflect.ValueOf(*c.Resources).IsZero() {

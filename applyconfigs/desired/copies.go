@@ -33,11 +33,11 @@ func copiesOf(app *v1alpha1.Application) (copies, error) {
 	return *values, nil
 }
 
-// asDeployment returns the content of a Deployment with the values of the selected rows at their paths.
-func (c copies) asDeployment(app *v1alpha1.Application, selected func(*shortRow) bool) map[string]any {
+// asChild returns the content of a child with the values of its selected rows at their paths.
+func (c copies) asChild(app *v1alpha1.Application, kind *Kind, selected func(*shortRow) bool) map[string]any {
 	content := map[string]any{}
 	for i := range shortRows {
-		if row := &shortRows[i]; c[row.name] != nil && selected(row) {
+		if row := &shortRows[i]; c[row.name] != nil && row.childKind() == kind && selected(row) {
 			objectAt(content, row.in(app))[row.childName()] = c[row.name]
 		}
 	}
@@ -67,11 +67,11 @@ func objectAt(object map[string]any, path fieldpath.Path) map[string]any {
 	return object
 }
 
-// parse passes the short fields through the parser and the checks of spec.deployment, so that both forms obey the same
-// rules and give the same child. It replaces the values by their normal forms, adds the problems under the names of the
-// short fields, and returns the fields that they set in the Deployment. It skips the basic fields.
-func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, invalid *partial.InvalidError) (*fieldpath.Set, error) {
-	content := c.asDeployment(app, (*shortRow).isParsed)
+// parse passes the short fields of a child through the parser and the checks of its partial object, so that both forms obey
+// the same rules and give the same child. It replaces the values by their normal forms, adds the problems under the names
+// of the short fields, and returns the fields that they set in the child. It skips the basic fields.
+func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, child *Child, invalid *partial.InvalidError) (*fieldpath.Set, error) {
+	content := c.asChild(app, child.Kind, (*shortRow).isParsed)
 	if len(content) == 0 {
 		return fieldpath.NewSet(), nil
 	}
@@ -80,26 +80,26 @@ func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Applic
 		return nil, fmt.Errorf("encoding the short fields: %w", err)
 	}
 	problems := &partial.InvalidError{}
-	object, err := partial.Parse(types, *DeploymentKind, deploymentField, raw)
+	object, err := partial.Parse(types, *child.Kind, child.partial.field, raw)
 	if err != nil && !errors.As(err, &problems) {
 		return nil, err
 	}
 	stated := fieldpath.NewSet()
 	if object != nil {
 		stated = object.Fields()
-		problems.Join(deploymentOverride.checkReserved(app, object))
+		problems.Join(child.partial.checkReserved(app, object))
 	}
 	for i := range problems.Problems {
-		problems.Problems[i].Path = shortSpelling(app, problems.Problems[i].Path)
+		problems.Problems[i].Path = shortSpelling(app, child, problems.Problems[i].Path)
 	}
 	invalid.Join(problems)
-	return stated, c.replace(app, object)
+	return stated, c.replace(app, child.Kind, object)
 }
 
-// replace sets the parsed fields to their values in a partial Deployment, which may be nil.
-func (c copies) replace(app *v1alpha1.Application, object *partial.Object) (err error) {
+// replace sets the parsed fields to their values in a partial object, which may be nil.
+func (c copies) replace(app *v1alpha1.Application, kind *Kind, object *partial.Object) (err error) {
 	for _, row := range shortRows {
-		if !row.isParsed() || c[row.name] == nil {
+		if !row.isParsed() || row.childKind() != kind || c[row.name] == nil {
 			continue
 		}
 		delete(c, row.name)
@@ -115,12 +115,12 @@ func (c copies) replace(app *v1alpha1.Application, object *partial.Object) (err 
 	return nil
 }
 
-// shortSpelling turns the path of a problem in spec.deployment into the path of the short field. A problem of all
+// shortSpelling turns the path of a problem in a partial object into the path of the short field. A problem of all
 // fields together, such as their size, belongs to the spec.
-func shortSpelling(app *v1alpha1.Application, long string) string {
+func shortSpelling(app *v1alpha1.Application, child *Child, long string) string {
 	for _, row := range shortRows {
-		rest, isWithin := strings.CutPrefix(long, deploymentField+partial.PathString(row.path(app)))
-		if isWithin && (rest == "" || slices.Contains([]byte(".["), rest[0])) {
+		rest, isWithin := strings.CutPrefix(long, child.partial.field+partial.PathString(row.path(app)))
+		if isWithin && row.childKind() == child.Kind && (rest == "" || slices.Contains([]byte(".["), rest[0])) {
 			return "spec." + row.name + rest
 		}
 	}

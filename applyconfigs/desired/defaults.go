@@ -23,12 +23,16 @@ func operatorDefaults(app *v1alpha1.Application, kind string) (all, yielding *fi
 	case kind == ServiceKind.Kind:
 		// The selector does not give way: a manager that redirects the Service must cause a visible conflict.
 		all.Insert(fieldpath.MakePathOrDie("spec", "selector"))
-		if app.Spec.Port != nil {
-			port := append(fieldpath.MakePathOrDie("spec", "ports"), portItem("port", *app.ServicePort()))
-			all.Insert(append(port.Copy(), fieldpath.MakePathOrDie("targetPort")...))
-			all.Insert(append(port.Copy(), nameField))
-			if app.Spec.PortName == nil {
-				yielding.Insert(append(port.Copy(), nameField))
+		for _, p := range servicePortsOf(app) {
+			in := func(field string) fieldpath.Path {
+				return fieldpath.MakePathOrDie("spec", "ports", p.serviceItem().Key, field)
+			}
+			all.Insert(in("targetPort"))
+			if !p.hasServiceName(app) {
+				all.Insert(in("name"))
+				if p.index == mainIndex && app.Spec.PortName == nil {
+					yielding.Insert(in("name"))
+				}
 			}
 		}
 	case kind == DeploymentKind.Kind && app.Spec.Port != nil && app.Spec.PortName == nil:
@@ -43,9 +47,4 @@ func operatorDefaults(app *v1alpha1.Application, kind string) (all, yielding *fi
 // portNamePath returns the path of the name of spec.port in the Deployment.
 func portNamePath(app *v1alpha1.Application) fieldpath.Path {
 	return append(mainPort(app), nameField)
-}
-
-// portItem returns the path element that selects a TCP port in a list of ports.
-func portItem(key string, number int32) fieldpath.PathElement {
-	return fieldpath.PathElement{Key: fieldpath.KeyByFields(key, int64(number), "protocol", "TCP")}
 }

@@ -29,7 +29,7 @@ func buildDeployment(app *v1alpha1.Application, in buildInput) (any, error) {
 
 // deploymentWith returns the Deployment with the given values of the copied fields.
 func deploymentWith(app *v1alpha1.Application, values copies) (*appsv1ac.DeploymentApplyConfiguration, error) {
-	copied, err := convert[appsv1ac.DeploymentApplyConfiguration](values.asDeployment(app, func(row *shortRow) bool { return !row.derived }))
+	copied, err := convert[appsv1ac.DeploymentApplyConfiguration](values.asChild(app, DeploymentKind, func(row *shortRow) bool { return !row.derived }))
 	if err != nil {
 		return nil, fmt.Errorf("short fields of Application %s/%s: %w", app.Namespace, app.Name, err)
 	}
@@ -46,7 +46,7 @@ func deploymentWith(app *v1alpha1.Application, values copies) (*appsv1ac.Deploym
 	}
 	template.WithLabels(labels)
 	return appsv1ac.Deployment(app.Name, app.Namespace).
-		WithLabels(labelsOf(app)).
+		WithLabels(commonLabels(app)).
 		WithOwnerReferences(controllerReference(app)).
 		WithSpec(copied.Spec.WithSelector(selector)), nil
 }

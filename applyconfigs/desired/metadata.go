@@ -10,13 +10,20 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// labelsOf returns the labels that every child gets. They depend only on the Application's name, not on the operator's
+// labelsOf returns the operator's labels. They depend only on the Application's name, not on the operator's
 // version or the Application's own labels.
 func labelsOf(app *v1alpha1.Application) map[string]string {
 	labels := v1alpha1.SelectorLabels(app.Name)
 	labels[v1alpha1.LabelName] = app.Name
 	labels[v1alpha1.LabelInstance] = app.Name
 	labels[v1alpha1.LabelManagedBy] = v1alpha1.LabelOwnerValue
+	return labels
+}
+
+// commonLabels returns the labels of every child: the operator's, and spec.labels over them.
+func commonLabels(app *v1alpha1.Application) map[string]string {
+	labels := labelsOf(app)
+	maps.Copy(labels, app.Spec.Labels)
 	return labels
 }
 
@@ -35,7 +42,10 @@ func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
 	content, _ := ownership.ToContent(partial) // empty if it is not valid JSON
 	maps.DeleteFunc(own, func(name, _ string) bool {
 		_, selects := app.Selector().MatchLabels[name]
-		return selects || ownership.ValueAt(content, fieldpath.MakePathOrDie("metadata", "labels", name)) != nil
+		_, isCommon := app.Spec.Labels[name]
+		_, isForService := app.Spec.ServiceLabels[name]
+		return selects || isCommon || isForService && kind.Kind == ServiceKind.Kind ||
+			ownership.ValueAt(content, fieldpath.MakePathOrDie("metadata", "labels", name)) != nil
 	})
 	return own
 }

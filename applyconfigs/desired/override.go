@@ -135,7 +135,7 @@ func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set
 	fields.Iterate(func(path fieldpath.Path) {
 		short, row := sources.short(o.kind.Kind, path)
 		switch {
-		case row == nil, !short.Held, row.derived && defaults.Has(path):
+		case row == nil, row.common, !short.Held, row.derived && defaults.Has(path):
 		case problems.Full():
 			problems.More++
 		default:

@@ -50,7 +50,7 @@ func buildRoute(app *v1alpha1.Application, _ buildInput) (any, error) {
 		WithBackendRefs(gatewayv1ac.HTTPBackendRef().
 			WithGroup("").WithKind("Service").WithName(gatewayv1.ObjectName(app.ServiceName())).
 			WithPort(ptr.Deref(app.ServicePort(), 0)).WithWeight(1)))
-	return gatewayv1ac.HTTPRoute(app.Name, app.Namespace).WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(spec), nil
+	return gatewayv1ac.HTTPRoute(app.Name, app.Namespace).WithLabels(commonLabels(app)).WithOwnerReferences(controllerReference(app)).WithSpec(spec), nil
 }
 
 // observeRoute requires the conditions Accepted and ResolvedRefs of each parent, for the current generation.

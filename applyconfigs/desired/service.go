@@ -19,32 +19,26 @@ func Service(app *v1alpha1.Application) *corev1ac.ServiceApplyConfiguration {
 	spec := corev1ac.ServiceSpec().
 		WithType(corev1.ServiceType(app.Spec.Expose)).
 		WithSelector(app.Selector().MatchLabels)
-	if app.Spec.Port != nil {
-		spec.WithPorts(servicePort(app))
+	for _, p := range servicePortsOf(app) {
+		spec.WithPorts(p.inService(app))
 	}
 	return corev1ac.Service(app.ServiceName(), app.Namespace).
-		WithLabels(labelsOf(app)).
+		WithLabels(commonLabels(app)).
+		WithLabels(app.Spec.ServiceLabels).
+		WithAnnotations(app.Spec.ServiceAnnotations).
 		WithOwnerReferences(controllerReference(app)).
 		WithSpec(spec)
 }
 
-// buildService is like Service, but updates the targetPort if spec.deployment renames the container port.
+// buildService is like Service, but updates a targetPort if spec.deployment names the container port.
 func buildService(app *v1alpha1.Application, in buildInput) (any, error) {
 	service := Service(app)
-	if deployment, isMerged := in.earlier[DeploymentID].config.(*unstructured.Unstructured); isMerged && app.Spec.Port != nil {
-		if name, isNamed := ownership.ValueAt(deployment.Object, portNamePath(app)).(string); isNamed {
-			service.Spec.Ports[0].WithTargetPort(intstr.FromString(name))
+	if deployment, isMerged := in.earlier[DeploymentID].config.(*unstructured.Unstructured); isMerged && !app.Spec.TargetPortsByNumber {
+		for i, p := range servicePortsOf(app) {
+			if name, isNamed := ownership.ValueAt(deployment.Object, p.namePath(app)).(string); isNamed {
+				service.Spec.Ports[i].WithTargetPort(intstr.FromString(name))
+			}
 		}
 	}
 	return service, nil
-}
-
-// servicePort returns the Service port for spec.port. It targets the container port by name if there is one, so that
-// both old and new pods stay reachable while a new port number rolls out.
-func servicePort(app *v1alpha1.Application) *corev1ac.ServicePortApplyConfiguration {
-	port := corev1ac.ServicePort().WithPort(*app.ServicePort())
-	if name := app.PortName(); name != "" {
-		return port.WithName(name).WithTargetPort(intstr.FromString(name))
-	}
-	return port.WithTargetPort(intstr.FromInt32(*app.Spec.Port))
 }

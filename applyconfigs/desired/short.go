@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -27,13 +28,12 @@ type ShortField struct {
 func ShortFields(app *v1alpha1.Application) []ShortField {
 	fields := make([]ShortField, len(shortRows))
 	for i, row := range shortRows {
-		fields[i] = ShortField{Name: row.name, Kind: row.childKind(), Path: row.path(app), Copied: !row.derived}
+		fields[i] = ShortField{Name: row.name, Kind: row.childKind(), Path: row.path(app), Copied: !row.derived && !row.common}
 	}
 	return fields
 }
 
-// shortRow defines a short field. A row with only a name and a parent is a plain copy into the Deployment, which needs
-// no further code.
+// shortRow defines a short field. A row that is not derived is a plain copy, which needs no further code.
 type shortRow struct {
 	name string
 	// kind is the kind of the child. It defaults to the Deployment.
@@ -45,6 +45,8 @@ type shortRow struct {
 	// basic marks a copied field that the CRD and validateSpec validate, and that is the source of its path even while
 	// it is unset. The other copied fields are parsed like a partial object.
 	basic bool
+	// common marks a copied field that every child gets. It gives way to the child's own short fields and partial object.
+	common bool
 	// derived marks a field that is not a plain copy, so that the builder of the child has code for it.
 	derived bool
 	// source implements [Sources.Of] for a derived field. rest is relative to the row's path.
@@ -79,16 +81,30 @@ var shortRows = []shortRow{
 	{name: "affinity", in: podSpec},
 	{name: "topologySpreadConstraints", in: podSpec},
 	{name: "terminationGracePeriodSeconds", in: podSpec},
+	{name: "priorityClassName", in: podSpec},
 
+	{name: "strategy", in: childSpec},
+	{name: "revisionHistoryLimit", in: childSpec},
+	{name: "progressDeadlineSeconds", in: childSpec},
 	{name: "minReadySeconds", in: childSpec},
 	{name: "replicas", in: childSpec, basic: true},
+
+	{name: "serviceLabels", kind: ServiceKind, in: childMetadata, as: "labels"},
+	{name: "serviceAnnotations", kind: ServiceKind, in: childMetadata, as: "annotations"},
+	{name: "labels", in: childMetadata, common: true},
 
 	{name: "containerName", in: mainContainer, as: "name", derived: true},
 	{name: "port", in: mainContainer, as: "ports", derived: true, source: containerPortSource},
 	{name: "portName", in: mainPort, as: "name", derived: true},
+	{name: "protocol", in: mainPort, derived: true},
+	{name: "additionalPorts", in: mainContainer, as: "ports", derived: true},
 	{name: "selector", in: childSpec, derived: true},
 	{name: "expose", kind: ServiceKind, in: childSpec, as: "type", derived: true, source: exposeSource},
 	{name: "servicePort", kind: ServiceKind, in: childSpec, as: "ports", derived: true, source: servicePortSource},
+	{name: "servicePortName", kind: ServiceKind, in: mainServicePort, as: "name", derived: true},
+	{name: "appProtocol", kind: ServiceKind, in: mainServicePort, derived: true},
+	{name: "nodePort", kind: ServiceKind, in: mainServicePort, derived: true},
+	{name: "targetPortsByNumber", kind: ServiceKind, in: mainServicePort, as: "targetPort", derived: true},
 	{name: "serviceName", kind: ServiceKind, in: childMetadata, as: "name", derived: true},
 }
 
@@ -104,14 +120,14 @@ func (r *shortRow) path(app *v1alpha1.Application) fieldpath.Path {
 // isParsed reports whether the field is validated and normalized like a partial object.
 func (r *shortRow) isParsed() bool { return !r.basic && !r.derived }
 
-// shortRowAt returns the first row whose path contains a field of a child, and the rest of the field's path. The row is
-// nil if there is none.
+// shortRowAt returns the first row, other than a common one, whose path contains a field of a child, and the rest of the
+// field's path. The row is nil if there is none.
 func shortRowAt(app *v1alpha1.Application, kind string, path fieldpath.Path) (*shortRow, fieldpath.Path) {
 	for i := range shortRows {
 		row := &shortRows[i]
 		// The name is compared first, because building each row's path would make every lookup allocate.
 		hasName := func(e fieldpath.PathElement) bool { return e.FieldName != nil && *e.FieldName == row.childName() }
-		if row.childKind().Kind != kind || !slices.ContainsFunc(path, hasName) {
+		if row.common || row.childKind().Kind != kind || !slices.ContainsFunc(path, hasName) {
 			continue
 		}
 		if root := row.path(app); len(path) >= len(root) && path[:len(root)].Equals(root) {
@@ -140,7 +156,12 @@ func mainContainer(app *v1alpha1.Application) fieldpath.Path {
 
 // mainPort returns the path of spec.port in the Deployment. Without spec.port it selects port 0, which cannot exist.
 func mainPort(app *v1alpha1.Application) fieldpath.Path {
-	return append(mainContainer(app), fieldpath.FieldNameElement("ports"), portItem("containerPort", ptr.Deref(app.Spec.Port, 0)))
+	return append(mainContainer(app), portsField, portItem("containerPort", ptr.Deref(app.Spec.Port, 0), cmp.Or(app.Spec.Protocol, corev1.ProtocolTCP)))
+}
+
+// mainServicePort is like mainPort, for the Service.
+func mainServicePort(app *v1alpha1.Application) fieldpath.Path {
+	return append(childSpec(app), portsField, portItem("port", ptr.Deref(app.ServicePort(), 0), cmp.Or(app.Spec.Protocol, corev1.ProtocolTCP)))
 }
 
 // ImagePath returns the path to which spec.image is copied in the Deployment.

@@ -5,9 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
-	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -18,6 +16,34 @@ var nameField = fieldpath.FieldNameElement("name")
 // short returns the place in a short field that a child's field comes from, whatever the partial object sets. The row
 // is nil if there is no such place.
 func (s *Sources) short(kind string, path fieldpath.Path) (Source, *shortRow) {
+	source, row := s.ownShort(kind, path)
+	if !source.Held {
+		if common, commonRow := s.commonShort(path); commonRow != nil {
+			return common, commonRow
+		}
+	}
+	return source, row
+}
+
+// commonShort is like short for the fields that every child gets. It returns only a place that the spec sets, because a
+// new value there would change the other children too.
+func (s *Sources) commonShort(path fieldpath.Path) (Source, *shortRow) {
+	for i := range shortRows {
+		row := &shortRows[i]
+		if !row.common {
+			continue
+		}
+		if root := row.path(s.app); len(path) > len(root) && path[:len(root)].Equals(root) {
+			if place := append(fieldpath.MakePathOrDie("spec", row.name), path[len(root):]...); ownership.ValueAt(s.content(), place) != nil {
+				return Source{Path: place, Held: true, Copied: true, Settable: true, Removable: true}, row
+			}
+		}
+	}
+	return Source{}, nil
+}
+
+// ownShort is like short for the fields of one kind of child.
+func (s *Sources) ownShort(kind string, path fieldpath.Path) (Source, *shortRow) {
 	row, rest := shortRowAt(s.app, kind, path)
 	switch {
 	case row == nil, row.derived && row.source == nil:
@@ -80,57 +106,4 @@ func exposeSource(*v1alpha1.Application, fieldpath.Path) (Source, bool) {
 		Path: fieldpath.MakePathOrDie("spec", "expose"), Held: true, Copied: true, Settable: true,
 		Values: []string{string(v1alpha1.ExposeClusterIP), string(v1alpha1.ExposeNodePort), string(v1alpha1.ExposeLoadBalancer)},
 	}, true
-}
-
-// servicePortSource returns the source of a path in the Service's ports. It is not removable, because the Service would
-// have another port.
-func servicePortSource(app *v1alpha1.Application, inList fieldpath.Path) (Source, bool) {
-	if len(inList) > 1 && !isPortOf(app, ServiceKind.Kind, inList[:1]) {
-		return Source{}, false
-	}
-	number := "port"
-	if app.Spec.ServicePort != nil {
-		number = "servicePort"
-	}
-	return portSource(inList, number, "name", "port", "targetPort")
-}
-
-// containerPortSource returns the source of a path in the main container's ports.
-func containerPortSource(app *v1alpha1.Application, inList fieldpath.Path) (Source, bool) {
-	if len(inList) == 2 && inList[1].Equals(nameField) {
-		// The name is not removable, because the port would have the default name.
-		return Source{Path: fieldpath.MakePathOrDie("spec", "portName"), Held: true, Copied: true, Settable: true}, true
-	}
-	port, isPort := portSource(inList, "port", "containerPort")
-	port.Removable = port.Settable && app.Spec.Expose == "" && app.Spec.PortName == nil // expose and portName require spec.port
-	return port, isPort
-}
-
-// portSource returns the source of a path that is relative to a list of ports. The list and its items come from the
-// field of the spec that number names. The given fields of an item are derived from spec.port; its other fields have no
-// source.
-func portSource(inList fieldpath.Path, number string, fields ...string) (Source, bool) {
-	source := Source{Path: fieldpath.MakePathOrDie("spec", "port"), Held: true}
-	switch {
-	case len(inList) < 2:
-		source.Path = fieldpath.MakePathOrDie("spec", number)
-		source.Settable = true
-	case inList[1].FieldName == nil || !slices.Contains(fields, *inList[1].FieldName):
-		return Source{}, false
-	}
-	return source, true
-}
-
-// isPortOf reports whether a path selects the list item that is generated from spec.port.
-func isPortOf(app *v1alpha1.Application, kind string, path fieldpath.Path) bool {
-	item := path[len(path)-1]
-	number := app.Spec.Port
-	if kind == ServiceKind.Kind {
-		number = app.ServicePort()
-	}
-	if number == nil || item.Key == nil {
-		return false
-	}
-	return slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Value.Unstructured() == int64(*number) }) &&
-		slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Value.Unstructured() == string(corev1.ProtocolTCP) })
 }

@@ -65,7 +65,7 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 		return Source{}, false
 	}
 	short, row := s.short(kind, path)
-	if row != nil && row.derived && isPortOf(s.app, kind, path) {
+	if _, isPort := portAt(s.app, kind, path[len(path)-1]); row != nil && row.derived && isPort {
 		return short, true // even if the partial object sets other fields of that port
 	}
 	long := append(part.path(), path...)
@@ -78,7 +78,7 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 		return Source{}, false
 	}
 	// If the short field is set, the partial object can only have an empty value here, which counts as unset.
-	if row != nil && (!held || ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil) {
+	if row != nil && (!held || !row.common && ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil) {
 		return short, true
 	}
 	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
@@ -86,6 +86,9 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 
 // ofOptionalChild implements Of for a child without a partial object, which is built from one field of the spec.
 func (s *Sources) ofOptionalChild(child *Child, path fieldpath.Path) (Source, bool) {
+	if source, row := s.commonShort(path); row != nil {
+		return source, child.Wanted(s.app)
+	}
 	if !child.Wanted(s.app) || len(path) < 2 || !path[0].Equals(ReplicasPath[0]) || path[1].FieldName == nil {
 		return Source{}, false
 	}

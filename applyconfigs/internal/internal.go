@@ -166,6 +166,34 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         map:
           fields:
+          - name: additionalPorts
+            type:
+              list:
+                elementType:
+                  map:
+                    fields:
+                    - name: appProtocol
+                      type:
+                        scalar: string
+                    - name: name
+                      type:
+                        scalar: string
+                    - name: nodePort
+                      type:
+                        scalar: numeric
+                    - name: port
+                      type:
+                        scalar: numeric
+                    - name: protocol
+                      type:
+                        scalar: string
+                    - name: servicePort
+                      type:
+                        scalar: numeric
+                    - name: servicePortName
+                      type:
+                        scalar: string
+                elementRelationship: atomic
           - name: affinity
             type:
               map:
@@ -644,6 +672,9 @@ var schemaYAML = typed.YAMLObject(`types:
                                   type:
                                     scalar: string
                             elementRelationship: atomic
+          - name: appProtocol
+            type:
+              scalar: string
           - name: args
             type:
               list:
@@ -2513,6 +2544,11 @@ var schemaYAML = typed.YAMLObject(`types:
                 elementRelationship: associative
                 keys:
                 - name
+          - name: labels
+            type:
+              map:
+                elementType:
+                  scalar: string
           - name: lifecycle
             type:
               map:
@@ -2785,6 +2821,9 @@ var schemaYAML = typed.YAMLObject(`types:
           - name: minReadySeconds
             type:
               scalar: numeric
+          - name: nodePort
+            type:
+              scalar: numeric
           - name: nodeSelector
             type:
               map:
@@ -2904,6 +2943,15 @@ var schemaYAML = typed.YAMLObject(`types:
             type:
               scalar: numeric
           - name: portName
+            type:
+              scalar: string
+          - name: priorityClassName
+            type:
+              scalar: string
+          - name: progressDeadlineSeconds
+            type:
+              scalar: numeric
+          - name: protocol
             type:
               scalar: string
           - name: readinessProbe
@@ -3054,6 +3102,9 @@ var schemaYAML = typed.YAMLObject(`types:
                       elementType:
                         namedType: __untyped_deduced_
                       elementRelationship: separable
+          - name: revisionHistoryLimit
+            type:
+              scalar: numeric
           - name: route
             type:
               map:
@@ -3259,12 +3310,25 @@ var schemaYAML = typed.YAMLObject(`types:
           - name: serviceAccountName
             type:
               scalar: string
+          - name: serviceAnnotations
+            type:
+              map:
+                elementType:
+                  scalar: string
+          - name: serviceLabels
+            type:
+              map:
+                elementType:
+                  scalar: string
           - name: serviceName
             type:
               scalar: string
           - name: servicePort
             type:
               scalar: numeric
+          - name: servicePortName
+            type:
+              scalar: string
           - name: startupProbe
             type:
               map:
@@ -3369,6 +3433,42 @@ var schemaYAML = typed.YAMLObject(`types:
                 - name: timeoutSeconds
                   type:
                     scalar: numeric
+          - name: strategy
+            type:
+              map:
+                fields:
+                - name: rollingUpdate
+                  type:
+                    map:
+                      fields:
+                      - name: maxSurge
+                        type:
+                          scalar: untyped
+                          list:
+                            elementType:
+                              namedType: __untyped_atomic_
+                            elementRelationship: atomic
+                          map:
+                            elementType:
+                              namedType: __untyped_deduced_
+                            elementRelationship: separable
+                      - name: maxUnavailable
+                        type:
+                          scalar: untyped
+                          list:
+                            elementType:
+                              namedType: __untyped_atomic_
+                            elementRelationship: atomic
+                          map:
+                            elementType:
+                              namedType: __untyped_deduced_
+                            elementRelationship: separable
+                - name: type
+                  type:
+                    scalar: string
+          - name: targetPortsByNumber
+            type:
+              scalar: boolean
           - name: terminationGracePeriodSeconds
             type:
               scalar: numeric

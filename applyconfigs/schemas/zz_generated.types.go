@@ -1254,6 +1254,15 @@ var types = []schema.TypeDef{
 		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 		{Name: "metadata", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_ObjectMeta}},
 		{Name: "spec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+			{Name: "additionalPorts", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "appProtocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "nodePort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				{Name: "servicePort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "servicePortName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}, ElementRelationship: "atomic"}}}},
 			{Name: "affinity", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "nodeAffinity", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "preferredDuringSchedulingIgnoredDuringExecution", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1385,6 +1394,7 @@ var types = []schema.TypeDef{
 					}}}}, ElementRelationship: "atomic"}}}},
 				}}}}},
 			}}}}},
+			{Name: "appProtocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "args", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
 			{Name: "automountServiceAccountToken", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
 			{Name: "autoscaling", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1904,6 +1914,7 @@ var types = []schema.TypeDef{
 				}}}}, ElementRelationship: "associative", Keys: []string{"mountPath"}}}}},
 				{Name: "workingDir", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			}}}}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+			{Name: "labels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
 			{Name: "lifecycle", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "postStart", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1985,6 +1996,7 @@ var types = []schema.TypeDef{
 				{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			}}}}},
 			{Name: "minReadySeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			{Name: "nodePort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "nodeSelector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
 			{Name: "paused", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
 			{Name: "podAnnotations", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
@@ -2025,6 +2037,9 @@ var types = []schema.TypeDef{
 			}}}}},
 			{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "portName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			{Name: "priorityClassName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			{Name: "progressDeadlineSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "readinessProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
@@ -2065,6 +2080,7 @@ var types = []schema.TypeDef{
 				{Name: "limits", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
 				{Name: "requests", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
 			}}}}},
+			{Name: "revisionHistoryLimit", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "route", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "hostnames", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
 				{Name: "parentRefs", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -2128,8 +2144,11 @@ var types = []schema.TypeDef{
 				}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
 			}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
 			{Name: "serviceAccountName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			{Name: "serviceAnnotations", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+			{Name: "serviceLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
 			{Name: "serviceName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "servicePort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			{Name: "servicePortName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "startupProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
@@ -2161,6 +2180,14 @@ var types = []schema.TypeDef{
 				{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 				{Name: "timeoutSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			}}}}},
+			{Name: "strategy", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "rollingUpdate", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "maxSurge", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					{Name: "maxUnavailable", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+				}}}}},
+				{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}},
+			{Name: "targetPortsByNumber", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
 			{Name: "terminationGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "tolerations", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "effect", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},

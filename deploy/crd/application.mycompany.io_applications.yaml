@@ -90,6 +90,104 @@ spec:
           spec:
             description: spec is the desired state.
             properties:
+              additionalPorts:
+                description: additionalPorts lists further ports of the main container.
+                  They follow spec.port, in the container and in the Service.
+                items:
+                  properties:
+                    appProtocol:
+                      description: appProtocol is the application protocol of the
+                        port in the Service, such as http or kubernetes.io/h2c.
+                      maxLength: 317
+                      nullable: true
+                      type: string
+                    name:
+                      description: name is the name of the port in the container.
+                      maxLength: 15
+                      nullable: true
+                      type: string
+                      x-kubernetes-validations:
+                      - message: the name of a port must consist of lower case letters
+                          and digits, optionally separated by single hyphens, and
+                          contain at least one letter
+                        rule: self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$')
+                          && self.matches('[a-z]')
+                    nodePort:
+                      description: nodePort is the port on each node, for a Service
+                        of the type NodePort or LoadBalancer.
+                      format: int32
+                      maximum: 65535
+                      minimum: 1
+                      nullable: true
+                      type: integer
+                    port:
+                      description: port is the number that the program listens on.
+                      format: int32
+                      maximum: 65535
+                      minimum: 1
+                      type: integer
+                    protocol:
+                      description: protocol is TCP, UDP or SCTP.
+                      nullable: true
+                      type: string
+                      x-kubernetes-validations:
+                      - message: spec.additionalPorts[].protocol must be one of "TCP",
+                          "UDP", "SCTP"
+                        rule: self in ["TCP", "UDP", "SCTP"]
+                    servicePort:
+                      description: servicePort is the port of the Service that forwards
+                        to this port.
+                      format: int32
+                      maximum: 65535
+                      minimum: 1
+                      nullable: true
+                      type: integer
+                    servicePortName:
+                      description: servicePortName is the name of the port in the
+                        Service.
+                      maxLength: 63
+                      nullable: true
+                      type: string
+                      x-kubernetes-validations:
+                      - message: servicePortName must be lower case letters, digits
+                          or '-', and begin and end with a letter or digit
+                        rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$')
+                  required:
+                  - port
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'servicePortName, appProtocol and nodePort describe a
+                      port of the Service: set servicePort in this entry, or remove
+                      them'
+                    rule: has(self.servicePort) || !has(self.servicePortName) && !has(self.appProtocol)
+                      && !has(self.nodePort)
+                maxItems: 64
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: 'two entries of spec.additionalPorts have the same port
+                    and protocol: change or remove one'
+                  rule: 'self.all(a, self.exists_one(b, a.port == b.port && (has(a.protocol)
+                    ? a.protocol : ''TCP'') == (has(b.protocol) ? b.protocol : ''TCP'')))'
+                - message: 'two entries of spec.additionalPorts have the same name:
+                    rename one'
+                  rule: self.all(a, !has(a.name) || a.name == '' || self.exists_one(b,
+                    has(b.name) && a.name == b.name))
+                - message: 'two entries of spec.additionalPorts have the same servicePort
+                    or nodePort, with the same protocol: change one'
+                  rule: 'self.all(a, !has(a.servicePort) || self.exists_one(b, has(b.servicePort)
+                    && (has(a.protocol) ? a.protocol : ''TCP'') == (has(b.protocol)
+                    ? b.protocol : ''TCP'') && (a.servicePort == b.servicePort ||
+                    has(a.nodePort) && has(b.nodePort) && a.nodePort == b.nodePort)))'
+                - message: 'each port of a Service with several ports needs a name
+                    of its own: set name or servicePortName in each entry of spec.additionalPorts
+                    that has a servicePort'
+                  rule: 'self.all(a, !has(a.servicePort) || self.exists_one(b, has(b.servicePort)
+                    && ((has(a.servicePortName) ? a.servicePortName : has(a.name)
+                    ? a.name : '''') == '''' || (has(a.servicePortName) ? a.servicePortName
+                    : has(a.name) ? a.name : '''') == (has(b.servicePortName) ? b.servicePortName
+                    : has(b.name) ? b.name : ''''))))'
               affinity:
                 description: |-
                   affinity attracts the pods to certain nodes or pods, or keeps them away from other pods. See
@@ -614,6 +712,12 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                 type: object
+              appProtocol:
+                description: appProtocol is the application protocol of spec.port
+                  in the Service, such as http or kubernetes.io/h2c.
+                maxLength: 317
+                nullable: true
+                type: string
               args:
                 description: args are the arguments of the entry point. $(NAME) expands
                   to the environment variable NAME.
@@ -1470,7 +1574,6 @@ spec:
 
                     deployment:
                       spec:
-                        strategy: {type: Recreate}
                         template:
                           spec:
                             containers:
@@ -2120,7 +2223,7 @@ spec:
               expose:
                 description: |-
                   expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. If unset, there is no Service. Requires
-                  spec.port, or ports in spec.service.
+                  spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.
                 nullable: true
                 type: string
                 x-kubernetes-validations:
@@ -3212,6 +3315,15 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              labels:
+                additionalProperties:
+                  nullable: true
+                  type: string
+                description: |-
+                  labels are added to every child, but not to the pods. They can override the operator's labels, apart from owner.
+                  serviceLabels, and the labels in spec.deployment and spec.service, take precedence.
+                nullable: true
+                type: object
               lifecycle:
                 description: |-
                   lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
@@ -3623,6 +3735,15 @@ spec:
                 minimum: 0
                 nullable: true
                 type: integer
+              nodePort:
+                description: |-
+                  nodePort is the port of spec.port on each node, for a Service of the type NodePort or LoadBalancer. If unset,
+                  Kubernetes chooses one.
+                format: int32
+                maximum: 65535
+                minimum: 1
+                nullable: true
+                type: integer
               nodeSelector:
                 additionalProperties:
                   nullable: true
@@ -3785,7 +3906,7 @@ spec:
                 type: object
               port:
                 description: |-
-                  port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
+                  port is the port that the program listens on. The Service, if there is one, has the same port, unless
                   servicePort is set.
                 format: int32
                 maximum: 65535
@@ -3794,8 +3915,8 @@ spec:
                 type: integer
               portName:
                 description: |-
-                  portName is the name of spec.port in the container and in the Service. Defaults to app. An empty string leaves the
-                  port unnamed. While a new name rolls out, the Service targets the port by number.
+                  portName is the name of spec.port in the container and, unless servicePortName is set, in the Service. Defaults to
+                  app. An empty string leaves the port unnamed. While a new name rolls out, the Service targets the port by number.
                 maxLength: 15
                 nullable: true
                 type: string
@@ -3805,6 +3926,26 @@ spec:
                     letter
                   rule: self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') &&
                     self.matches('[a-z]')
+              priorityClassName:
+                description: priorityClassName names the PriorityClass of the pods.
+                nullable: true
+                type: string
+              progressDeadlineSeconds:
+                description: progressDeadlineSeconds is how long a rollout may make
+                  no progress before it counts as failed. Defaults to 600.
+                format: int32
+                maximum: 2147483647
+                minimum: 1
+                nullable: true
+                type: integer
+              protocol:
+                description: 'protocol is the protocol of spec.port: TCP, UDP or SCTP.
+                  Defaults to TCP.'
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.protocol must be one of "TCP", "UDP", "SCTP"
+                  rule: self in ["TCP", "UDP", "SCTP"]
               readinessProbe:
                 description: |-
                   readinessProbe checks whether the main container can serve. The pod gets no traffic from the Service while the probe
@@ -4146,6 +4287,15 @@ spec:
                     resources.claims in spec.deployment, together with the pod''s
                     resourceClaims'
                   rule: '!has(self.claims) || self.claims.size() == 0'
+              revisionHistoryLimit:
+                description: |-
+                  revisionHistoryLimit is the number of old ReplicaSets that the Deployment keeps. Defaults to 10. With 0, no rollback
+                  is possible once a release has rolled out.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                nullable: true
+                type: integer
               route:
                 description: route creates a Gateway API HTTPRoute to the Service.
                   Requires expose and port.
@@ -4405,12 +4555,9 @@ spec:
                   expose. For example:
 
                     service:
-                      metadata:
-                        annotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
                       spec:
                         externalTrafficPolicy: Local
-                        ports:
-                        - {name: metrics, port: 9090}
+                        sessionAffinity: ClientIP
 
                   See `kubectl explain service` for the fields.
                 nullable: true
@@ -4453,6 +4600,21 @@ spec:
                   own ServiceAccount.
                 nullable: true
                 type: string
+              serviceAnnotations:
+                additionalProperties:
+                  nullable: true
+                  type: string
+                description: serviceAnnotations are added to the Service.
+                nullable: true
+                type: object
+              serviceLabels:
+                additionalProperties:
+                  nullable: true
+                  type: string
+                description: serviceLabels are added to the Service. They take precedence
+                  over labels.
+                nullable: true
+                type: object
               serviceName:
                 description: serviceName is the name of the Service. Defaults to the
                   Application's name. It cannot be changed while expose is set.
@@ -4471,6 +4633,18 @@ spec:
                 minimum: 1
                 nullable: true
                 type: integer
+              servicePortName:
+                description: |-
+                  servicePortName is the name of spec.port in the Service. Defaults to portName. An empty string leaves it unnamed,
+                  which only the single port of a Service can be. Set it before you change portName: a port of a Service has no
+                  endpoints for a moment when its name changes.
+                maxLength: 63
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.servicePortName must be lower case letters, digits
+                    or '-', and begin and end with a letter or digit
+                  rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$')
               startupProbe:
                 description: startupProbe delays the other probes until it succeeds.
                 nullable: true
@@ -4697,6 +4871,51 @@ spec:
                 - message: spec.startupProbe.httpGet.scheme must be HTTP or HTTPS
                   rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme
                     in [''HTTP'', ''HTTPS'', '''']'
+              strategy:
+                description: |-
+                  strategy specifies how new pods replace old ones. Defaults to a rolling update with 25% for both maxSurge and
+                  maxUnavailable.
+                nullable: true
+                properties:
+                  rollingUpdate:
+                    description: Rolling update config params.
+                    nullable: true
+                    properties:
+                      maxSurge:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        nullable: true
+                        x-kubernetes-int-or-string: true
+                      maxUnavailable:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        nullable: true
+                        x-kubernetes-int-or-string: true
+                    type: object
+                  type:
+                    description: Type of deployment.
+                    nullable: true
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: spec.strategy.type must be RollingUpdate or Recreate
+                  rule: '!has(self.type) || self.type in [''RollingUpdate'', ''Recreate'']'
+                - message: 'spec.strategy.rollingUpdate cannot be combined with the
+                    type Recreate: remove it'
+                  rule: '!has(self.rollingUpdate) || !has(self.type) || self.type
+                    != ''Recreate'''
+              targetPortsByNumber:
+                description: |-
+                  targetPortsByNumber makes the Service target the container's ports by their numbers, even if they have names. By
+                  default it uses the names, so that it reaches both old and new pods while a new number rolls out.
+                nullable: true
+                type: boolean
               terminationGracePeriodSeconds:
                 description: |-
                   terminationGracePeriodSeconds is the time that a pod gets to stop, including its preStop hooks, before it is
@@ -6090,9 +6309,11 @@ spec:
             - image
             type: object
             x-kubernetes-validations:
-            - message: 'spec.expose needs spec.port, or ports in spec.service.spec.ports:
-                set the port that the Service should expose, or remove spec.expose'
-              rule: '!has(self.expose) || has(self.port) || has(self.service)'
+            - message: 'spec.expose needs spec.port, or ports in spec.service.spec.ports,
+                or a servicePort in spec.additionalPorts: set the port that the Service
+                should expose, or remove spec.expose'
+              rule: '!has(self.expose) || has(self.port) || has(self.service) || has(self.additionalPorts)
+                && self.additionalPorts.exists(p, has(p.servicePort))'
             - message: 'spec.service needs spec.expose: without it there is no Service;
                 set spec.expose, or remove spec.service'
               rule: '!has(self.service) || has(self.expose)'
@@ -6108,6 +6329,60 @@ spec:
             - message: 'spec.route needs spec.expose and spec.port: the route sends
                 requests to that port of the Service; set both, or remove spec.route'
               rule: '!has(self.route) || has(self.expose) && has(self.port)'
+            - message: 'spec.protocol needs spec.port: set spec.port, or remove spec.protocol'
+              rule: '!has(self.protocol) || has(self.port)'
+            - message: 'spec.route sends HTTP requests to spec.port, so spec.protocol
+                must be TCP: move the other port to spec.additionalPorts'
+              rule: '!has(self.route) || !has(self.protocol) || self.protocol == ''TCP'''
+            - message: 'spec.servicePortName, spec.appProtocol and spec.nodePort describe
+                the port of the Service that forwards to spec.port: set spec.expose
+                and spec.port, or remove them'
+              rule: '!has(self.servicePortName) && !has(self.appProtocol) && !has(self.nodePort)
+                || has(self.expose) && has(self.port)'
+            - message: 'spec.serviceLabels, spec.serviceAnnotations and spec.targetPortsByNumber
+                need spec.expose: without it there is no Service; set spec.expose,
+                or remove them'
+              rule: has(self.expose) || !has(self.serviceLabels) && !has(self.serviceAnnotations)
+                && !(has(self.targetPortsByNumber) && self.targetPortsByNumber)
+            - message: 'a servicePort in spec.additionalPorts needs spec.expose: without
+                it there is no Service; set spec.expose, or remove servicePort'
+              rule: has(self.expose) || !has(self.additionalPorts) || self.additionalPorts.all(p,
+                !has(p.servicePort))
+            - message: 'a Service of the type ClusterIP has no node ports: set spec.expose
+                to NodePort or LoadBalancer, or remove nodePort'
+              rule: '!has(self.expose) || self.expose != ''ClusterIP'' || !has(self.nodePort)
+                && (!has(self.additionalPorts) || self.additionalPorts.all(p, !has(p.nodePort)))'
+            - message: 'an entry of spec.additionalPorts has the number and protocol
+                of spec.port: change or remove it'
+              rule: '!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p,
+                p.port != self.port || (has(p.protocol) ? p.protocol : ''TCP'') !=
+                (has(self.protocol) ? self.protocol : ''TCP''))'
+            - message: 'an entry of spec.additionalPorts has the name of spec.port,
+                which is spec.portName or else app: rename one of the two'
+              rule: '!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p,
+                !has(p.name) || p.name == "" || p.name != (has(self.portName) ? self.portName
+                : ''app''))'
+            - message: 'an entry of spec.additionalPorts has the same servicePort
+                or nodePort as spec.port, with the same protocol: change one of the
+                two'
+              rule: '!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p,
+                !has(p.servicePort) || (has(p.protocol) ? p.protocol : ''TCP'') !=
+                (has(self.protocol) ? self.protocol : ''TCP'') || p.servicePort !=
+                (has(self.servicePort) ? self.servicePort : self.port) && (!has(p.nodePort)
+                || !has(self.nodePort) || p.nodePort != self.nodePort))'
+            - message: 'each port of a Service with several ports needs a name of
+                its own: set name or servicePortName in spec.additionalPorts, and
+                spec.portName or spec.servicePortName for spec.port'
+              rule: '!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p,
+                !has(p.servicePort) || (has(p.servicePortName) ? p.servicePortName
+                : has(p.name) ? p.name : "") != "" && (has(self.servicePortName) ?
+                self.servicePortName : has(self.portName) ? self.portName : ''app'')
+                != "" && (has(p.servicePortName) ? p.servicePortName : has(p.name)
+                ? p.name : "") != (has(self.servicePortName) ? self.servicePortName
+                : has(self.portName) ? self.portName : ''app''))'
+            - message: spec.progressDeadlineSeconds must be greater than spec.minReadySeconds
+              rule: '!has(self.progressDeadlineSeconds) || !has(self.minReadySeconds)
+                || self.progressDeadlineSeconds > self.minReadySeconds'
           status:
             default:
               observedGeneration: -1

@@ -54,12 +54,23 @@ type ApplicationList struct {
 // ApplicationSpec is the desired state. The operator does not own fields that are absent here: other managers can set them on
 // the Deployment and the Service.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.expose) || has(self.port) || has(self.service)",message="spec.expose needs spec.port, or ports in spec.service.spec.ports: set the port that the Service should expose, or remove spec.expose"
+// +kubebuilder:validation:XValidation:rule="!has(self.expose) || has(self.port) || has(self.service) || has(self.additionalPorts) && self.additionalPorts.exists(p, has(p.servicePort))",message="spec.expose needs spec.port, or ports in spec.service.spec.ports, or a servicePort in spec.additionalPorts: set the port that the Service should expose, or remove spec.expose"
 // +kubebuilder:validation:XValidation:rule="!has(self.service) || has(self.expose)",message="spec.service needs spec.expose: without it there is no Service; set spec.expose, or remove spec.service"
 // +kubebuilder:validation:XValidation:rule="!has(self.servicePort) || has(self.expose) && has(self.port)",message="spec.servicePort needs spec.expose and spec.port: it is the port of the Service that forwards to spec.port; set both, or remove spec.servicePort"
 // +kubebuilder:validation:XValidation:rule="!has(self.portName) || has(self.port)",message="spec.portName needs spec.port: set spec.port, or remove spec.portName"
 // +kubebuilder:validation:XValidation:rule="!has(self.autoscaling) || !has(self.replicas)",message="spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"
 // +kubebuilder:validation:XValidation:rule="!has(self.route) || has(self.expose) && has(self.port)",message="spec.route needs spec.expose and spec.port: the route sends requests to that port of the Service; set both, or remove spec.route"
+// +kubebuilder:validation:XValidation:rule="!has(self.protocol) || has(self.port)",message="spec.protocol needs spec.port: set spec.port, or remove spec.protocol"
+// +kubebuilder:validation:XValidation:rule="!has(self.route) || !has(self.protocol) || self.protocol == 'TCP'",message="spec.route sends HTTP requests to spec.port, so spec.protocol must be TCP: move the other port to spec.additionalPorts"
+// +kubebuilder:validation:XValidation:rule="!has(self.servicePortName) && !has(self.appProtocol) && !has(self.nodePort) || has(self.expose) && has(self.port)",message="spec.servicePortName, spec.appProtocol and spec.nodePort describe the port of the Service that forwards to spec.port: set spec.expose and spec.port, or remove them"
+// +kubebuilder:validation:XValidation:rule="has(self.expose) || !has(self.serviceLabels) && !has(self.serviceAnnotations) && !(has(self.targetPortsByNumber) && self.targetPortsByNumber)",message="spec.serviceLabels, spec.serviceAnnotations and spec.targetPortsByNumber need spec.expose: without it there is no Service; set spec.expose, or remove them"
+// +kubebuilder:validation:XValidation:rule="has(self.expose) || !has(self.additionalPorts) || self.additionalPorts.all(p, !has(p.servicePort))",message="a servicePort in spec.additionalPorts needs spec.expose: without it there is no Service; set spec.expose, or remove servicePort"
+// +kubebuilder:validation:XValidation:rule="!has(self.expose) || self.expose != 'ClusterIP' || !has(self.nodePort) && (!has(self.additionalPorts) || self.additionalPorts.all(p, !has(p.nodePort)))",message="a Service of the type ClusterIP has no node ports: set spec.expose to NodePort or LoadBalancer, or remove nodePort"
+// +kubebuilder:validation:XValidation:rule="!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p, p.port != self.port || (has(p.protocol) ? p.protocol : 'TCP') != (has(self.protocol) ? self.protocol : 'TCP'))",message="an entry of spec.additionalPorts has the number and protocol of spec.port: change or remove it"
+// +kubebuilder:validation:XValidation:rule="!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p, !has(p.name) || p.name == \"\" || p.name != (has(self.portName) ? self.portName : 'app'))",message="an entry of spec.additionalPorts has the name of spec.port, which is spec.portName or else app: rename one of the two"
+// +kubebuilder:validation:XValidation:rule="!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p, !has(p.servicePort) || (has(p.protocol) ? p.protocol : 'TCP') != (has(self.protocol) ? self.protocol : 'TCP') || p.servicePort != (has(self.servicePort) ? self.servicePort : self.port) && (!has(p.nodePort) || !has(self.nodePort) || p.nodePort != self.nodePort))",message="an entry of spec.additionalPorts has the same servicePort or nodePort as spec.port, with the same protocol: change one of the two"
+// +kubebuilder:validation:XValidation:rule="!has(self.port) || !has(self.additionalPorts) || self.additionalPorts.all(p, !has(p.servicePort) || (has(p.servicePortName) ? p.servicePortName : has(p.name) ? p.name : \"\") != \"\" && (has(self.servicePortName) ? self.servicePortName : has(self.portName) ? self.portName : 'app') != \"\" && (has(p.servicePortName) ? p.servicePortName : has(p.name) ? p.name : \"\") != (has(self.servicePortName) ? self.servicePortName : has(self.portName) ? self.portName : 'app'))",message="each port of a Service with several ports needs a name of its own: set name or servicePortName in spec.additionalPorts, and spec.portName or spec.servicePortName for spec.port"
+// +kubebuilder:validation:XValidation:rule="!has(self.progressDeadlineSeconds) || !has(self.minReadySeconds) || self.progressDeadlineSeconds > self.minReadySeconds",message="spec.progressDeadlineSeconds must be greater than spec.minReadySeconds"
 type ApplicationSpec struct {
 	// image is the container image of the main container.
 	// +required
@@ -188,6 +199,11 @@ type ApplicationSpec struct {
 	// +listMapKey=name
 	ImagePullSecrets []corev1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
 
+	// labels are added to every child, but not to the pods. They can override the operator's labels, apart from owner.
+	// serviceLabels, and the labels in spec.deployment and spec.service, take precedence.
+	// +optional
+	Labels StringMap `json:"labels,omitempty"`
+
 	// podLabels are added to the pods. They can override the operator's app.kubernetes.io labels, but not the labels of
 	// the selector. Changing them replaces the pods.
 	// +optional
@@ -228,6 +244,28 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
 
+	// priorityClassName names the PriorityClass of the pods.
+	// +optional
+	PriorityClassName string `json:"priorityClassName,omitempty"`
+
+	// strategy specifies how new pods replace old ones. Defaults to a rolling update with 25% for both maxSurge and
+	// maxUnavailable.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="!has(self.type) || self.type in ['RollingUpdate', 'Recreate']",message="spec.strategy.type must be RollingUpdate or Recreate"
+	// +kubebuilder:validation:XValidation:rule="!has(self.rollingUpdate) || !has(self.type) || self.type != 'Recreate'",message="spec.strategy.rollingUpdate cannot be combined with the type Recreate: remove it"
+	Strategy *appsv1.DeploymentStrategy `json:"strategy,omitempty"`
+
+	// revisionHistoryLimit is the number of old ReplicaSets that the Deployment keeps. Defaults to 10. With 0, no rollback
+	// is possible once a release has rolled out.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
+
+	// progressDeadlineSeconds is how long a rollout may make no progress before it counts as failed. Defaults to 600.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
+
 	// minReadySeconds is the time for which a new pod must be ready before it counts as available, and a rollout
 	// continues. 0, the default, counts as unset.
 	// +optional
@@ -240,19 +278,24 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
+	// port is the port that the program listens on. The Service, if there is one, has the same port, unless
 	// servicePort is set.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port *int32 `json:"port,omitempty"`
 
-	// portName is the name of spec.port in the container and in the Service. Defaults to app. An empty string leaves the
-	// port unnamed. While a new name rolls out, the Service targets the port by number.
+	// portName is the name of spec.port in the container and, unless servicePortName is set, in the Service. Defaults to
+	// app. An empty string leaves the port unnamed. While a new name rolls out, the Service targets the port by number.
 	// +optional
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="spec.portName must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"
 	PortName *string `json:"portName,omitempty"`
+
+	// protocol is the protocol of spec.port: TCP, UDP or SCTP. Defaults to TCP.
+	// +optional
+	// +kubebuilder:validation:Enum=TCP;UDP;SCTP
+	Protocol corev1.Protocol `json:"protocol,omitempty"`
 
 	// servicePort is the port of the Service that forwards to spec.port. Defaults to spec.port.
 	// +optional
@@ -260,8 +303,43 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:Maximum=65535
 	ServicePort *int32 `json:"servicePort,omitempty"`
 
+	// servicePortName is the name of spec.port in the Service. Defaults to portName. An empty string leaves it unnamed,
+	// which only the single port of a Service can be. Set it before you change portName: a port of a Service has no
+	// endpoints for a moment when its name changes.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$')",message="spec.servicePortName must be lower case letters, digits or '-', and begin and end with a letter or digit"
+	ServicePortName *string `json:"servicePortName,omitempty"`
+
+	// appProtocol is the application protocol of spec.port in the Service, such as http or kubernetes.io/h2c.
+	// +optional
+	// +kubebuilder:validation:MaxLength=317
+	AppProtocol string `json:"appProtocol,omitempty"`
+
+	// nodePort is the port of spec.port on each node, for a Service of the type NodePort or LoadBalancer. If unset,
+	// Kubernetes chooses one.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	NodePort int32 `json:"nodePort,omitempty"`
+
+	// additionalPorts lists further ports of the main container. They follow spec.port, in the container and in the Service.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, a.port == b.port && (has(a.protocol) ? a.protocol : 'TCP') == (has(b.protocol) ? b.protocol : 'TCP')))",message="two entries of spec.additionalPorts have the same port and protocol: change or remove one"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.name) || a.name == '' || self.exists_one(b, has(b.name) && a.name == b.name))",message="two entries of spec.additionalPorts have the same name: rename one"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.servicePort) || self.exists_one(b, has(b.servicePort) && (has(a.protocol) ? a.protocol : 'TCP') == (has(b.protocol) ? b.protocol : 'TCP') && (a.servicePort == b.servicePort || has(a.nodePort) && has(b.nodePort) && a.nodePort == b.nodePort)))",message="two entries of spec.additionalPorts have the same servicePort or nodePort, with the same protocol: change one"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.servicePort) || self.exists_one(b, has(b.servicePort) && ((has(a.servicePortName) ? a.servicePortName : has(a.name) ? a.name : '') == '' || (has(a.servicePortName) ? a.servicePortName : has(a.name) ? a.name : '') == (has(b.servicePortName) ? b.servicePortName : has(b.name) ? b.name : ''))))",message="each port of a Service with several ports needs a name of its own: set name or servicePortName in each entry of spec.additionalPorts that has a servicePort"
+	AdditionalPorts []Port `json:"additionalPorts,omitempty"`
+
+	// targetPortsByNumber makes the Service target the container's ports by their numbers, even if they have names. By
+	// default it uses the names, so that it reaches both old and new pods while a new number rolls out.
+	// +optional
+	TargetPortsByNumber bool `json:"targetPortsByNumber,omitempty"`
+
 	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. If unset, there is no Service. Requires
-	// spec.port, or ports in spec.service.
+	// spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.
 	// +optional
 	Expose ExposeType `json:"expose,omitempty"`
 
@@ -270,6 +348,14 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"
 	ServiceName string `json:"serviceName,omitempty"`
+
+	// serviceLabels are added to the Service. They take precedence over labels.
+	// +optional
+	ServiceLabels StringMap `json:"serviceLabels,omitempty"`
+
+	// serviceAnnotations are added to the Service.
+	// +optional
+	ServiceAnnotations StringMap `json:"serviceAnnotations,omitempty"`
 
 	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It cannot be combined with replicas.
 	// +optional
@@ -314,7 +400,6 @@ type ApplicationSpec struct {
 	//
 	//   deployment:
 	//     spec:
-	//       strategy: {type: Recreate}
 	//       template:
 	//         spec:
 	//           containers:
@@ -335,12 +420,9 @@ type ApplicationSpec struct {
 	// expose. For example:
 	//
 	//   service:
-	//     metadata:
-	//       annotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
 	//     spec:
 	//       externalTrafficPolicy: Local
-	//       ports:
-	//       - {name: metrics, port: 9090}
+	//       sessionAffinity: ClientIP
 	//
 	// See `kubectl explain service` for the fields.
 	// +optional

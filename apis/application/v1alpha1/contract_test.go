@@ -143,11 +143,14 @@ func TestJSONNamesOfFieldsAreStable(t *testing.T) {
 		want string
 	}{
 		{reflect.TypeFor[v1alpha1.ApplicationSpec](), "image containerName imagePullPolicy command args env envFrom resources livenessProbe readinessProbe startupProbe " +
-			"lifecycle securityContext volumeMounts volumes initContainers serviceAccountName automountServiceAccountToken imagePullSecrets podLabels " +
-			"podAnnotations podSecurityContext nodeSelector tolerations affinity topologySpreadConstraints terminationGracePeriodSeconds minReadySeconds " +
-			"replicas port portName servicePort expose serviceName autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
+			"lifecycle securityContext volumeMounts volumes initContainers serviceAccountName automountServiceAccountToken imagePullSecrets labels podLabels " +
+			"podAnnotations podSecurityContext nodeSelector tolerations affinity topologySpreadConstraints terminationGracePeriodSeconds priorityClassName " +
+			"strategy revisionHistoryLimit progressDeadlineSeconds minReadySeconds " +
+			"replicas port portName protocol servicePort servicePortName appProtocol nodePort additionalPorts targetPortsByNumber expose serviceName " +
+			"serviceLabels serviceAnnotations autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
 		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address optionalChildren deploymentStatus history " +
 			"mutationDigest serviceStatus conditions conflictCount conflicts"},
+		{reflect.TypeFor[v1alpha1.Port](), "name port protocol servicePort servicePortName appProtocol nodePort"},
 		{reflect.TypeFor[v1alpha1.Revision](), "number generation image time crashed"},
 		{reflect.TypeFor[v1alpha1.FieldConflict](), "kind name field manager operation subresource apiVersion"},
 	} {

@@ -35,7 +35,7 @@ func (a *Application) ContainerName() string {
 	return DefaultContainerName
 }
 
-// PortName returns the name of spec.port in the container and in the Service. It is empty for an unnamed port.
+// PortName returns the name of spec.port in the container. It is empty for an unnamed port.
 func (a *Application) PortName() string {
 	if a.Spec.PortName != nil {
 		return *a.Spec.PortName

@@ -115,7 +115,7 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 		envFrom   = "each entry of spec.envFrom needs exactly one of configMapRef and secretRef"
 	)
 	cases := []badSpec{
-		{"expose: ClusterIP", "spec.expose needs spec.port, or ports in spec.service.spec.ports: set the port that the Service should expose, or remove spec.expose"},
+		{"expose: ClusterIP", "spec.expose needs spec.port, or ports in spec.service.spec.ports, or a servicePort in spec.additionalPorts: set the port that the Service should expose, or remove spec.expose"},
 		{"port: 80, servicePort: 80", "spec.servicePort needs spec.expose and spec.port"},
 		{"expose: ClusterIP, service: {}, servicePort: 80", "spec.servicePort needs spec.expose and spec.port"},
 		{"portName: http", "spec.portName needs spec.port"},
@@ -127,6 +127,11 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 		{"selector: {matchLabels: {a: b c}}", "spec.selector.matchLabels.a in body should match"},
 		{"port: 80, service: {spec: {}}", "spec.service needs spec.expose: without it there is no Service; set spec.expose, or remove spec.service"},
 		{"port: 80, expose: ExternalName", "expose must be one of "},
+		{"strategy: {type: Canary}", "spec.strategy.type must be RollingUpdate or Recreate"},
+		{"strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}", "spec.strategy.rollingUpdate cannot be combined with the type Recreate"},
+		{"minReadySeconds: 5, progressDeadlineSeconds: 5", "spec.progressDeadlineSeconds must be greater than spec.minReadySeconds"},
+		{"serviceLabels: {a: b}", "need spec.expose"},
+		{"serviceAnnotations: {a: b}", "need spec.expose"},
 		{"port: 0", "spec.port in body should be greater than or equal to 1"},
 		{"port: 65536", "spec.port in body should be less than or equal to 65535"},
 		{"replicas: -1", "spec.replicas in body should be greater than or equal to 0"},
@@ -142,6 +147,7 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 		{"envFrom: [" + entries("prefix", 1001) + "]", "spec.envFrom: Too many: 1001: must have at most 1000 items"},
 		{"resources: {claims: [{name: gpu}]}", "spec.resources.claims cannot be used: set the container's resources.claims in spec.deployment, together with the pod's resourceClaims"},
 	}
+	cases = append(cases, badPortLists...)
 	// Every pair of sources in one variable is invalid.
 	for i, one := range envSources {
 		for _, other := range envSources[i+1:] {

@@ -5,6 +5,7 @@ package v1alpha1
 import (
 	v1 "k8s.io/api/core/v1"
 	runtime "k8s.io/apimachinery/pkg/runtime"
+	appsv1 "k8s.io/client-go/applyconfigurations/apps/v1"
 	corev1 "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1 "k8s.io/client-go/applyconfigurations/meta/v1"
 	applicationv1alpha1 "mycompany.io/application-operator/apis/application/v1alpha1"
@@ -62,6 +63,9 @@ type ApplicationSpecApplyConfiguration struct {
 	AutomountServiceAccountToken *bool `json:"automountServiceAccountToken,omitempty"`
 	// imagePullSecrets names the Secrets that hold the credentials for private registries.
 	ImagePullSecrets []corev1.LocalObjectReferenceApplyConfiguration `json:"imagePullSecrets,omitempty"`
+	// labels are added to every child, but not to the pods. They can override the operator's labels, apart from owner.
+	// serviceLabels, and the labels in spec.deployment and spec.service, take precedence.
+	Labels *applicationv1alpha1.StringMap `json:"labels,omitempty"`
 	// podLabels are added to the pods. They can override the operator's app.kubernetes.io labels, but not the labels of
 	// the selector. Changing them replaces the pods.
 	PodLabels *applicationv1alpha1.StringMap `json:"podLabels,omitempty"`
@@ -81,25 +85,55 @@ type ApplicationSpecApplyConfiguration struct {
 	// terminationGracePeriodSeconds is the time that a pod gets to stop, including its preStop hooks, before it is
 	// killed. Defaults to 30.
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// priorityClassName names the PriorityClass of the pods.
+	PriorityClassName *string `json:"priorityClassName,omitempty"`
+	// strategy specifies how new pods replace old ones. Defaults to a rolling update with 25% for both maxSurge and
+	// maxUnavailable.
+	Strategy *appsv1.DeploymentStrategyApplyConfiguration `json:"strategy,omitempty"`
+	// revisionHistoryLimit is the number of old ReplicaSets that the Deployment keeps. Defaults to 10. With 0, no rollback
+	// is possible once a release has rolled out.
+	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
+	// progressDeadlineSeconds is how long a rollout may make no progress before it counts as failed. Defaults to 600.
+	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 	// minReadySeconds is the time for which a new pod must be ready before it counts as available, and a rollout
 	// continues. 0, the default, counts as unset.
 	MinReadySeconds *int32 `json:"minReadySeconds,omitempty"`
 	// replicas is the number of pods; 0 stops the program. If unset, the operator does not own the Deployment's replica
 	// count, so an autoscaler or `kubectl scale` can set it.
 	Replicas *int32 `json:"replicas,omitempty"`
-	// port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
+	// port is the port that the program listens on. The Service, if there is one, has the same port, unless
 	// servicePort is set.
 	Port *int32 `json:"port,omitempty"`
-	// portName is the name of spec.port in the container and in the Service. Defaults to app. An empty string leaves the
-	// port unnamed. While a new name rolls out, the Service targets the port by number.
+	// portName is the name of spec.port in the container and, unless servicePortName is set, in the Service. Defaults to
+	// app. An empty string leaves the port unnamed. While a new name rolls out, the Service targets the port by number.
 	PortName *string `json:"portName,omitempty"`
+	// protocol is the protocol of spec.port: TCP, UDP or SCTP. Defaults to TCP.
+	Protocol *v1.Protocol `json:"protocol,omitempty"`
 	// servicePort is the port of the Service that forwards to spec.port. Defaults to spec.port.
 	ServicePort *int32 `json:"servicePort,omitempty"`
+	// servicePortName is the name of spec.port in the Service. Defaults to portName. An empty string leaves it unnamed,
+	// which only the single port of a Service can be. Set it before you change portName: a port of a Service has no
+	// endpoints for a moment when its name changes.
+	ServicePortName *string `json:"servicePortName,omitempty"`
+	// appProtocol is the application protocol of spec.port in the Service, such as http or kubernetes.io/h2c.
+	AppProtocol *string `json:"appProtocol,omitempty"`
+	// nodePort is the port of spec.port on each node, for a Service of the type NodePort or LoadBalancer. If unset,
+	// Kubernetes chooses one.
+	NodePort *int32 `json:"nodePort,omitempty"`
+	// additionalPorts lists further ports of the main container. They follow spec.port, in the container and in the Service.
+	AdditionalPorts []PortApplyConfiguration `json:"additionalPorts,omitempty"`
+	// targetPortsByNumber makes the Service target the container's ports by their numbers, even if they have names. By
+	// default it uses the names, so that it reaches both old and new pods while a new number rolls out.
+	TargetPortsByNumber *bool `json:"targetPortsByNumber,omitempty"`
 	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. If unset, there is no Service. Requires
-	// spec.port, or ports in spec.service.
+	// spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.
 	Expose *applicationv1alpha1.ExposeType `json:"expose,omitempty"`
 	// serviceName is the name of the Service. Defaults to the Application's name. It cannot be changed while expose is set.
 	ServiceName *string `json:"serviceName,omitempty"`
+	// serviceLabels are added to the Service. They take precedence over labels.
+	ServiceLabels *applicationv1alpha1.StringMap `json:"serviceLabels,omitempty"`
+	// serviceAnnotations are added to the Service.
+	ServiceAnnotations *applicationv1alpha1.StringMap `json:"serviceAnnotations,omitempty"`
 	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It cannot be combined with replicas.
 	Autoscaling *AutoscalingApplyConfiguration `json:"autoscaling,omitempty"`
 	// disruptionBudget creates a PodDisruptionBudget for the pods. An empty object, {}, allows one eviction at a time.
@@ -129,7 +163,6 @@ type ApplicationSpecApplyConfiguration struct {
 	//
 	// deployment:
 	// spec:
-	// strategy: {type: Recreate}
 	// template:
 	// spec:
 	// containers:
@@ -147,12 +180,9 @@ type ApplicationSpecApplyConfiguration struct {
 	// expose. For example:
 	//
 	// service:
-	// metadata:
-	// annotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
 	// spec:
 	// externalTrafficPolicy: Local
-	// ports:
-	// - {name: metrics, port: 9090}
+	// sessionAffinity: ClientIP
 	//
 	// See `kubectl explain service` for the fields.
 	Service *runtime.RawExtension `json:"service,omitempty"`
@@ -350,6 +380,14 @@ func (b *ApplicationSpecApplyConfiguration) WithImagePullSecrets(values ...*core
 	return b
 }
 
+// WithLabels sets the Labels field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Labels field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithLabels(value applicationv1alpha1.StringMap) *ApplicationSpecApplyConfiguration {
+	b.Labels = &value
+	return b
+}
+
 // WithPodLabels sets the PodLabels field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the PodLabels field is set to the value of the last call.
@@ -424,6 +462,38 @@ func (b *ApplicationSpecApplyConfiguration) WithTerminationGracePeriodSeconds(va
 	return b
 }
 
+// WithPriorityClassName sets the PriorityClassName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the PriorityClassName field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithPriorityClassName(value string) *ApplicationSpecApplyConfiguration {
+	b.PriorityClassName = &value
+	return b
+}
+
+// WithStrategy sets the Strategy field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Strategy field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithStrategy(value *appsv1.DeploymentStrategyApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Strategy = value
+	return b
+}
+
+// WithRevisionHistoryLimit sets the RevisionHistoryLimit field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RevisionHistoryLimit field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithRevisionHistoryLimit(value int32) *ApplicationSpecApplyConfiguration {
+	b.RevisionHistoryLimit = &value
+	return b
+}
+
+// WithProgressDeadlineSeconds sets the ProgressDeadlineSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ProgressDeadlineSeconds field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithProgressDeadlineSeconds(value int32) *ApplicationSpecApplyConfiguration {
+	b.ProgressDeadlineSeconds = &value
+	return b
+}
+
 // WithMinReadySeconds sets the MinReadySeconds field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the MinReadySeconds field is set to the value of the last call.
@@ -456,11 +526,64 @@ func (b *ApplicationSpecApplyConfiguration) WithPortName(value string) *Applicat
 	return b
 }
 
+// WithProtocol sets the Protocol field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Protocol field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithProtocol(value v1.Protocol) *ApplicationSpecApplyConfiguration {
+	b.Protocol = &value
+	return b
+}
+
 // WithServicePort sets the ServicePort field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the ServicePort field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithServicePort(value int32) *ApplicationSpecApplyConfiguration {
 	b.ServicePort = &value
+	return b
+}
+
+// WithServicePortName sets the ServicePortName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServicePortName field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithServicePortName(value string) *ApplicationSpecApplyConfiguration {
+	b.ServicePortName = &value
+	return b
+}
+
+// WithAppProtocol sets the AppProtocol field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the AppProtocol field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithAppProtocol(value string) *ApplicationSpecApplyConfiguration {
+	b.AppProtocol = &value
+	return b
+}
+
+// WithNodePort sets the NodePort field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the NodePort field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithNodePort(value int32) *ApplicationSpecApplyConfiguration {
+	b.NodePort = &value
+	return b
+}
+
+// WithAdditionalPorts adds the given value to the AdditionalPorts field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the AdditionalPorts field.
+func (b *ApplicationSpecApplyConfiguration) WithAdditionalPorts(values ...*PortApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithAdditionalPorts")
+		}
+		b.AdditionalPorts = append(b.AdditionalPorts, *values[i])
+	}
+	return b
+}
+
+// WithTargetPortsByNumber sets the TargetPortsByNumber field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the TargetPortsByNumber field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithTargetPortsByNumber(value bool) *ApplicationSpecApplyConfiguration {
+	b.TargetPortsByNumber = &value
 	return b
 }
 
@@ -477,6 +600,22 @@ func (b *ApplicationSpecApplyConfiguration) WithExpose(value applicationv1alpha1
 // If called multiple times, the ServiceName field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithServiceName(value string) *ApplicationSpecApplyConfiguration {
 	b.ServiceName = &value
+	return b
+}
+
+// WithServiceLabels sets the ServiceLabels field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServiceLabels field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithServiceLabels(value applicationv1alpha1.StringMap) *ApplicationSpecApplyConfiguration {
+	b.ServiceLabels = &value
+	return b
+}
+
+// WithServiceAnnotations sets the ServiceAnnotations field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServiceAnnotations field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithServiceAnnotations(value applicationv1alpha1.StringMap) *ApplicationSpecApplyConfiguration {
+	b.ServiceAnnotations = &value
 	return b
 }
 

@@ -30,7 +30,7 @@ borrowed-core-types := Affinity ContainerPort ContainerResizePolicy ContainerRes
 	TopologySpreadConstraint Volume VolumeDevice VolumeMount
 borrowed-applyconfigs := \
 	$(foreach type,MetricSpec HorizontalPodAutoscalerBehavior,k8s.io/api/autoscaling/v2.$(type):k8s.io/client-go/applyconfigurations/autoscaling/v2) \
-	$(foreach type,DeploymentStatus,k8s.io/api/apps/v1.$(type):k8s.io/client-go/applyconfigurations/apps/v1) \
+	$(foreach type,DeploymentStatus DeploymentStrategy,k8s.io/api/apps/v1.$(type):k8s.io/client-go/applyconfigurations/apps/v1) \
 	$(foreach type,$(borrowed-core-types),k8s.io/api/core/v1.$(type):k8s.io/client-go/applyconfigurations/core/v1)
 
 define generate-apply-configurations
