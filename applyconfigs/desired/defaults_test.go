@@ -112,7 +112,7 @@ func TestServicePortsFollowShortFieldsAndPartialService(t *testing.T) {
 	app := everyShortField()
 	app.Spec.Port = nil
 	problems := problemsOf(withPartials(t, app, "", "metadata: {annotations: {a: b}}"))
-	if len(problems) != 1 || problems[0].Error() != "spec.expose: a Service needs a port: set spec.port, or ports in spec.service.spec.ports" {
+	if len(problems) != 1 || problems[0].Error() != "spec.expose: a Service needs a port: set spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.spec.ports" {
 		t.Errorf("a Service without ports: got %v", problems)
 	}
 }

@@ -25,9 +25,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestMovingAFieldKeepsTheDeployment checks, for random values of each copied short field, that the operator applies
-// the same Deployment if the value is in spec.deployment. Equal intents cause no request.
-func TestMovingAFieldKeepsTheDeployment(t *testing.T) {
+// TestMovingAFieldKeepsTheChild checks, for random values of each copied short field, that the operator applies
+// the same child if the value is in its partial object. Equal intents cause no request.
+func TestMovingAFieldKeepsTheChild(t *testing.T) {
 	schema := specSchema(t)
 	for _, field := range movableFields() {
 		t.Run(field.Name, func(t *testing.T) {
@@ -42,10 +42,12 @@ func TestMovingAFieldKeepsTheDeployment(t *testing.T) {
 	}
 }
 
-func TestMovingAnEmptyValueKeepsTheDeployment(t *testing.T) {
+func TestMovingAnEmptyValueKeepsTheChild(t *testing.T) {
 	schema, fields := specSchema(t), movableFields()
 	for _, spec := range []string{
 		"automountServiceAccountToken: false", "terminationGracePeriodSeconds: 0", "minReadySeconds: 0", "replicas: 0", "serviceAccountName: ''",
+		"revisionHistoryLimit: 0", "strategy: {}", "strategy: {rollingUpdate: {maxSurge: 0}}", "priorityClassName: ''",
+		"serviceLabels: {a: '', b: null, app: other}", "serviceAnnotations: {a: null}",
 		"securityContext: {}", "podSecurityContext: {runAsUser: 0, fsGroup: null}", "affinity: {nodeAffinity: {}}",
 		"tolerations: []", "tolerations: [{}]", "lifecycle: {preStop: {sleep: {seconds: 0}}}",
 		"podLabels: {a: ''}", "podLabels: {a: null, b: b}", "podLabels: {app: web, app.kubernetes.io/name: shop}", "podAnnotations: {a: null}",
@@ -75,16 +77,20 @@ func checkMove(t *testing.T, schema *structuralschema.Structural, field desired.
 	t.Helper()
 	written, _ := json.Marshal(value)
 	var applied [2]map[string]any
-	for i, spec := range []map[string]any{{"image": "a", field.Name: value}, {"image": "a", "deployment": nestAt(field.Path, value)}} {
+	child := desired.RowOf(field.Kind.Kind).ID
+	for i, spec := range []map[string]any{{field.Name: value}, {string(child): nestAt(field.Path, value)}} {
+		if spec["image"] = "a"; child == desired.ServiceID {
+			spec["expose"], spec["port"], spec["labels"] = "ClusterIP", int64(80), map[string]any{"a": "common"}
+		}
 		intents, err := desired.Build(childTypes, stored(t, schema, spec))
 		if err != nil {
 			t.Errorf("%s: %s: %v", field.Name, written, err)
 			return
 		}
-		applied[i] = intents[desired.DeploymentID].Object().Object
+		applied[i] = intents[child].Object().Object
 	}
 	if diff := cmp.Diff(applied[0], applied[1]); diff != "" {
-		t.Errorf("%s: %s gives different Deployments (-short +long):\n%s", field.Name, written, diff)
+		t.Errorf("%s: %s gives different children (-short +long):\n%s", field.Name, written, diff)
 	}
 }
 
@@ -166,6 +172,10 @@ func (g valueGenerator) value(name string, schema *structuralschema.Structural) 
 		return g.list(name, schema)
 	case name == "port" || strings.HasSuffix(name, "Probe.terminationGracePeriodSeconds"): // zero is invalid
 		return int64(8080)
+	case name == "maxSurge" || name == "maxUnavailable":
+		return g.pick(int64(0), int64(1), "25%")
+	case name == "progressDeadlineSeconds": // zero is invalid
+		return int64(60)
 	case schema.Type == "string":
 		return g.pick("", "a")
 	case schema.Type == "boolean":

@@ -34,6 +34,7 @@ func TestEverySpecFieldIsAShortFieldOrListedAsAnother(t *testing.T) {
 
 func TestEveryShortFieldHasAValueAtItsPath(t *testing.T) {
 	app, _ := maximalApplication(t)
+	app.Spec.Protocol = "SCTP" // the operator does not send the default
 	intents, err := desired.Intents(childTypes, app)
 	if err != nil {
 		t.Fatal(err)
@@ -62,6 +63,15 @@ func TestShortFieldsObeyTheRulesOfPartialObjects(t *testing.T) {
 		{"podLabels: {a: c}, selector: {matchLabels: {a: b}}", "", "spec.podLabels.a: the selector depends on this label's value"},
 		{"podLabels: {app: other}, selector: {matchLabels: {a: b}}", "", ""},
 		{"podLabels: {app: web}", "", ""},
+		{"labels: {owner: me}", "", "spec.labels.owner: the operator needs this label"},
+		{"port: 80, expose: ClusterIP, serviceLabels: {owner: me}", "", "spec.serviceLabels.owner: the operator needs this label"},
+		{"port: 80, expose: ClusterIP, serviceAnnotations: {application.mycompany.io/adopt: web}", "",
+			"spec.serviceAnnotations.application.mycompany.io/adopt: the consent annotation"},
+		{"labels: {a: b, app: other, owner: application-operator}", "{metadata: {labels: {a: c}}}", ""},
+		{"strategy: {type: Recreate}", "{spec: {strategy: {type: Recreate}}}", "spec.deployment.spec.strategy.type: spec.strategy" + both},
+		{"additionalPorts: [{name: a, port: 1}]", inPod("containers: [{name: app, ports: [{containerPort: 1, hostPort: 1}]}]"), ""},
+		{"additionalPorts: [{name: a, port: 1}]", inPod("containers: [{name: app, ports: [{containerPort: 1, name: b}]}]"),
+			pod + `containers[name="app"].ports[containerPort=1,protocol="TCP"].name: spec.additionalPorts sets this field as well`},
 		{"podAnnotations: {" + strings.Join(many, ", ") + "}", "", "spec.podAnnotations: " + partial.TooMany(len(many))},
 		{"tolerations: [" + strings.Repeat("{}, ", 30_000) + "{}]", "", "spec: it has more than 50000 values"},
 		{"volumes: [{name: ''}]", "", "spec.volumes[0]: name is empty"},

@@ -51,18 +51,31 @@ spec:
   affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}
   topologySpreadConstraints: [{topologyKey: zone, whenUnsatisfiable: DoNotSchedule, maxSkew: 1}]
   terminationGracePeriodSeconds: 0
+  priorityClassName: high
+  strategy: {type: RollingUpdate}
+  revisionHistoryLimit: 0
+  progressDeadlineSeconds: 60
+  labels: {part: shop}
+  serviceLabels: {scrape: "true"}
+  serviceAnnotations: {example.com/zone: a}
   minReadySeconds: 5
   replicas: 3
   containerName: app
   port: 8080
   portName: http
+  protocol: TCP
   servicePort: 80
+  servicePortName: web
+  appProtocol: http
+  nodePort: 30080
+  additionalPorts: [{name: dns, port: 53, protocol: UDP, servicePort: 5353, servicePortName: names, appProtocol: dns, nodePort: 30053}]
+  targetPortsByNumber: true
   expose: NodePort
   selector: {matchLabels: {app: web, owner: application-operator}}
   deployment:
     metadata: {annotations: {example.com/note: a}, labels: {team: blue}}
     spec:
-      strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}
+      strategy: {rollingUpdate: {maxSurge: 1}}
       template:
         metadata: {labels: {track: stable}}
         spec:
@@ -81,7 +94,7 @@ spec:
     metadata: {annotations: {example.com/lb: internal}}
     spec:
       externalTrafficPolicy: Local
-      ports: [{port: 80, appProtocol: http}, {port: 9000, name: admin}]
+      ports: [{port: 9000, name: admin}]
 `
 
 // derived are the fields of the children that no field of the spec is copied to.
@@ -98,7 +111,9 @@ var derived = []string{
 }
 
 // computed are the fields of the spec from which fields of the children are computed rather than copied.
-var computed = []string{".spec.containerName", ".spec.port", ".spec.selector", ".spec.servicePort"}
+var computed = []string{
+	".spec.additionalPorts", ".spec.containerName", ".spec.port", ".spec.protocol", ".spec.selector", ".spec.servicePort", ".spec.targetPortsByNumber",
+}
 
 // TestEveryChildFieldComesFromSpecOrIsDerived checks that each desired field of a child either has its value at the
 // path that Sources.Of returns, or is listed in derived. Conversely, each field of the spec must be the source of some
@@ -134,15 +149,14 @@ func TestEveryChildFieldComesFromSpecOrIsDerived(t *testing.T) {
 				}
 				return
 			case !source.Copied:
-				if source.Path.String() != ".spec.port" || source.Settable || source.Removable {
+				if !slices.Contains([]string{".spec.port", ".spec.additionalPorts[0].port"}, source.Path.String()) || source.Settable || source.Removable {
 					t.Errorf("%s: %s is made from %+v", kind, path, source)
 				}
 				return
 			}
 			delete(unseen, source.Path.String())
 			inChild, _ := intent.Value(path)
-			inSpec, isSet := spec.Value(source.Path)
-			if !isSet || !reflect.DeepEqual(inSpec, inChild) {
+			if inSpec := ownership.ValueAt(spec.Object().Object, source.Path); !reflect.DeepEqual(inSpec, inChild) {
 				t.Errorf("%s: %s is %v, and %s is %v", kind, path, inChild, source.Path, inSpec)
 			}
 		})
@@ -205,19 +219,21 @@ func TestChildFieldsMapToTheirSpecFields(t *testing.T) {
 		{"Service", `.spec.ports[port=80,protocol="TCP"].targetPort`, ".spec.port"},
 
 		{"Deployment", ".metadata.annotations.example.com/note", ".spec.deployment.metadata.annotations.example.com/note in spec.deployment copied settable removable"},
-		{"Deployment", ".spec.strategy.type", ".spec.deployment.spec.strategy.type in spec.deployment copied settable removable"},
+		{"Deployment", ".spec.strategy.rollingUpdate.maxSurge", ".spec.deployment.spec.strategy.rollingUpdate.maxSurge in spec.deployment copied settable removable"},
+		{"Deployment", ".metadata.labels.part", ".spec.labels.part copied settable removable"},
+		{"Service", ".metadata.labels.scrape", ".spec.serviceLabels.scrape copied settable removable"},
 		{"Deployment", app + `.env[name="C"].value`, ".spec.deployment" + app + `.env[name="C"].value in spec.deployment copied settable removable`},
 		{"Deployment", app + `.ports[containerPort=8080,protocol="TCP"].hostPort`, ".spec.deployment" + app + `.ports[containerPort=8080,protocol="TCP"].hostPort in spec.deployment copied settable removable`},
 		{"Deployment", proxy + ".image", ".spec.deployment" + proxy + ".image in spec.deployment copied settable removable"},
 		{"Deployment", proxy + `.ports[containerPort=9000,protocol="UDP"]`, ".spec.deployment" + proxy + `.ports[containerPort=9000,protocol="UDP"] in spec.deployment copied settable removable`},
 		{"Service", `.spec.ports[port=9000,protocol="TCP"].name`, `.spec.service.spec.ports[port=9000,protocol="TCP"].name in spec.service copied settable removable`},
-		{"Service", `.spec.ports[port=80,protocol="TCP"].appProtocol`, `.spec.service.spec.ports[port=80,protocol="TCP"].appProtocol in spec.service copied settable removable`},
+		{"Service", `.spec.ports[port=80,protocol="TCP"].appProtocol`, ".spec.appProtocol copied settable removable"},
 
-		{"Deployment", ".spec.strategy.rollingUpdate.maxUnavailable", ".spec.deployment.spec.strategy.rollingUpdate.maxUnavailable in spec.deployment not held copied settable"},
+		{"Deployment", ".spec.strategy.rollingUpdate.maxUnavailable", ".spec.strategy.rollingUpdate.maxUnavailable not held copied settable"},
 		{"Deployment", proxy + `.ports[containerPort=9000,protocol="SCTP"].name`, ".spec.deployment" + proxy + `.ports[containerPort=9000,protocol="SCTP"].name in spec.deployment not held copied settable`},
 		{"Deployment", `.spec.template.spec.containers[name="other"].image`, `.spec.deployment.spec.template.spec.containers[name="other"].image in spec.deployment not held copied settable`},
 		{"Deployment", ".metadata.labels.app.kubernetes.io/name", ".spec.deployment.metadata.labels.app.kubernetes.io/name in spec.deployment not held copied settable"},
-		{"Service", `.spec.ports[port=80,protocol="TCP"].nodePort`, `.spec.service.spec.ports[port=80,protocol="TCP"].nodePort in spec.service not held copied settable`},
+		{"Service", `.spec.ports[port=9000,protocol="TCP"].nodePort`, `.spec.service.spec.ports[port=9000,protocol="TCP"].nodePort in spec.service not held copied settable`},
 		{"Service", `.spec.ports[port=80,protocol="UDP"].name`, `.spec.service.spec.ports[port=80,protocol="UDP"].name in spec.service not held copied settable`},
 		{"Service", `.spec.ports[port=81,protocol="TCP"].name`, `.spec.service.spec.ports[port=81,protocol="TCP"].name in spec.service not held copied settable`},
 		{"Service", ".spec.selector", ".spec.service.spec.selector in spec.service not held copied settable"},
