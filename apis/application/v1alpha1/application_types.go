@@ -295,6 +295,7 @@ type ApplicationSpec struct {
 	// protocol is the protocol of spec.port: TCP, UDP or SCTP. Defaults to TCP.
 	// +optional
 	// +kubebuilder:validation:Enum=TCP;UDP;SCTP
+	// +kubebuilder:validation:MaxLength=4
 	Protocol corev1.Protocol `json:"protocol,omitempty"`
 
 	// servicePort is the port of the Service that forwards to spec.port. Defaults to spec.port.

@@ -8,12 +8,12 @@ import (
 
 // Port is a port of the main container, and optionally the port of the Service that forwards to it.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.servicePort) || !has(self.servicePortName) && !has(self.appProtocol) && !has(self.nodePort)",message="servicePortName, appProtocol and nodePort describe a port of the Service: set servicePort in this entry, or remove them"
+// +kubebuilder:validation:XValidation:rule="has(self.servicePort) || !has(self.servicePortName) && !has(self.appProtocol) && !has(self.nodePort)",message="spec.additionalPorts[].servicePortName, appProtocol and nodePort describe a port of the Service: set servicePort in this entry, or remove them"
 type Port struct {
 	// name is the name of the port in the container. While a new name rolls out, the Service targets the port by number.
 	// +optional
 	// +kubebuilder:validation:MaxLength=15
-	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="the name of a port must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"
+	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="spec.additionalPorts[].name must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"
 	Name string `json:"name,omitempty"`
 
 	// port is the number that the program listens on.
@@ -25,6 +25,7 @@ type Port struct {
 	// protocol is TCP, UDP or SCTP. Defaults to TCP.
 	// +optional
 	// +kubebuilder:validation:Enum=TCP;UDP;SCTP
+	// +kubebuilder:validation:MaxLength=4
 	Protocol corev1.Protocol `json:"protocol,omitempty"`
 
 	// servicePort is the port of the Service that forwards to this port. If unset, the port is only in the container.
@@ -37,7 +38,7 @@ type Port struct {
 	// only the single port of a Service can be.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$')",message="servicePortName must be lower case letters, digits or '-', and begin and end with a letter or digit"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$')",message="spec.additionalPorts[].servicePortName must be lower case letters, digits or '-', and begin and end with a letter or digit"
 	ServicePortName *string `json:"servicePortName,omitempty"`
 
 	// appProtocol is the application protocol of the port in the Service, such as http or kubernetes.io/h2c.
