@@ -1,6 +1,7 @@
 package reach
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -140,7 +141,7 @@ func (r rollout) keepsSelector(live, desired map[string]string) bool {
 func (r rollout) target(live, desired intstr.IntOrString, protocol corev1.Protocol) intstr.IntOrString {
 	number, isNew := r.next.number(desired, protocol), live == intstr.IntOrString{}
 	switch {
-	case live == desired, !isNew && live == intstr.FromInt32(number):
+	case live == desired, !isNew && live == intstr.FromInt32(number), r.hasNewPod && number != 0 && r.next.number(live, protocol) == number:
 		return live
 	case r.hasNewPod, r.old == nil && isNew:
 		return desired
@@ -150,13 +151,25 @@ func (r rollout) target(live, desired intstr.IntOrString, protocol corev1.Protoc
 	// Containers need not declare their ports, so the number that the Service targets now is assumed to work.
 	served, reached := r.old.number(live, protocol), r.old.number(desired, protocol)
 	switch {
-	case number != 0 && number != reached && (number == served || isNew && r.old.declares(number)):
+	case number != 0 && number != reached && (number == served || isNew && r.old.declares(number, protocol)):
 		return intstr.FromInt32(number)
-	case served == 0, reached == served, r.old.declares(reached):
+	case served == 0, reached == served, r.canSwitch(served, reached, number, protocol):
 		return desired
 	default:
 		return live
 	}
+}
+
+// canSwitch reports whether the clients of the old pods can move from the number served to the number reached, for a target
+// that has the given number in the next pods. They cannot if a port takes over the number or name of another one, because
+// the old pods would answer on the wrong port.
+func (r rollout) canSwitch(served, reached, number int32, protocol corev1.Protocol) bool {
+	if !r.old.declares(served, anyProtocol) {
+		return r.old.declares(reached, anyProtocol)
+	}
+	before, after := r.old.port(reached, protocol), r.next.port(number, protocol)
+	return before != nil && after != nil && reached == number && before.Name == after.Name &&
+		(before.Name != "" || r.next.declares(served, protocol))
 }
 
 func (p *Pods) match(selector map[string]string) bool {
@@ -173,6 +186,20 @@ func (p *Pods) number(target intstr.IntOrString, protocol corev1.Protocol) int32
 	return target.IntVal
 }
 
-func (p *Pods) declares(number int32) bool {
-	return slices.ContainsFunc(p.ports, func(port corev1.ContainerPort) bool { return port.ContainerPort == number })
+// anyProtocol matches the ports of every protocol.
+const anyProtocol corev1.Protocol = ""
+
+// port returns the declared port with a number and a protocol, or nil.
+func (p *Pods) port(number int32, protocol corev1.Protocol) *corev1.ContainerPort {
+	n := slices.IndexFunc(p.ports, func(port corev1.ContainerPort) bool {
+		return port.ContainerPort == number && (protocol == anyProtocol || protocol == cmp.Or(port.Protocol, corev1.ProtocolTCP))
+	})
+	if n < 0 {
+		return nil
+	}
+	return &p.ports[n]
+}
+
+func (p *Pods) declares(number int32, protocol corev1.Protocol) bool {
+	return p.port(number, protocol) != nil
 }

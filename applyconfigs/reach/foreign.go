@@ -46,27 +46,28 @@ func cutOffPort(live *corev1.Service, foreign map[servicePort][]string, pods, ne
 		return ""
 	}
 	// The pods may still listen on a port that they no longer declare. The port counts as moved only if a new number appears.
-	moved := slices.ContainsFunc(next.ports, func(port corev1.ContainerPort) bool { return !pods.declares(port.ContainerPort) })
+	before, after := pods.declared(), next.declared()
+	moved := slices.ContainsFunc(next.ports, func(port corev1.ContainerPort) bool {
+		return !before.Has(podPortOf(intstr.FromInt32(port.ContainerPort), port.Protocol))
+	})
 	for _, port := range live.Spec.Ports {
 		key, target := keyOf(port), targetOf(port)
-		number := pods.number(target, key.protocol)
-		if foreign[key] != nil && pods.declares(number) && !next.declares(next.number(target, key.protocol)) && (target.Type == intstr.String || moved) {
+		if foreign[key] != nil && isDropped(podPortOf(target, key.protocol), before, after) && (target.Type == intstr.String || moved) {
 			return fmt.Sprintf("is not updated, because port %d of Service %s, which belongs to %s, targets %s and would not reach the new pods: %s",
-				port.Port, live.Name, strings.Join(slices.Compact(foreign[key]), " and "), target.String(), remedy(pods, next, number))
+				port.Port, live.Name, strings.Join(slices.Compact(foreign[key]), " and "), target.String(),
+				remedy(pods, next, pods.number(target, key.protocol), key.protocol))
 		}
 	}
 	return ""
 }
 
 // remedy returns advice for the port's owner. It names a target that reaches both old and new pods, if there is one.
-func remedy(pods, next *Pods, number int32) string {
-	if next.declares(number) {
+func remedy(pods, next *Pods, number int32, protocol corev1.Protocol) string {
+	if next.declares(number, protocol) {
 		return fmt.Sprintf("set its targetPort to %d, or remove the port", number)
 	}
-	for _, port := range pods.ports {
-		if port.ContainerPort == number && port.Name != "" && next.number(intstr.FromString(port.Name), port.Protocol) != 0 {
-			return fmt.Sprintf("set its targetPort to %s, or remove the port", port.Name)
-		}
+	if port := pods.port(number, protocol); port != nil && port.Name != "" && next.number(intstr.FromString(port.Name), protocol) != 0 {
+		return fmt.Sprintf("set its targetPort to %s, or remove the port", port.Name)
 	}
 	return "set its targetPort to a port of the new pods, or remove the port"
 }

@@ -18,7 +18,7 @@ func reachedByName(pods *corev1.PodTemplateSpec, name string, protocol corev1.Pr
 	for n := range ports {
 		service.Ports = append(service.Ports, corev1.ServicePort{Port: int32(n + 1), TargetPort: intstr.FromString(name), Protocol: protocol})
 	}
-	return reachedPorts(service, pods, func(int32) bool { return false })
+	return reachedPorts(service, pods, func(podPort) bool { return false })
 }
 
 // A Service resolves a named target by both name and protocol.
@@ -46,7 +46,7 @@ func TestReachedPortsIsLinear(t *testing.T) {
 func TestNumericTargetPortNeedsNoDeclaredContainerPort(t *testing.T) {
 	for target, want := range map[string]int{"80": 1, "81": 0, "http": 0} {
 		service := &corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1, TargetPort: intstr.Parse(target)}}}
-		if got := count(reachedPorts(service, &corev1.PodTemplateSpec{}, func(number int32) bool { return number != 81 })); got != want {
+		if got := count(reachedPorts(service, &corev1.PodTemplateSpec{}, func(port podPort) bool { return port.target.IntVal != 81 })); got != want {
 			t.Errorf("target %s: %d ports lead to the pods, want %d", target, got, want)
 		}
 	}

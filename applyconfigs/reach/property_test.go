@@ -1,6 +1,7 @@
 package reach_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"reflect"
@@ -27,15 +28,19 @@ import (
 )
 
 // No write of the operator may leave a working Service port without endpoints. In this test, the operator reconciles after
-// each step of a simulated rollout, and restarts at random. Some histories run again without spec.servicePort.
+// each step of a simulated rollout, and restarts at random. Some histories run again without spec.servicePort,
+// or with a second port.
 func TestEveryPortKeepsEndpoints(t *testing.T) {
 	types, bridged, postponed := schemas.NewTypeConverter(clientgoscheme.Scheme), 0, 0
-	for run := range uint64(90) {
+	for run := range uint64(120) {
 		seed := run % 60
 		m := &model{t: t, types: types, servers: map[desired.ID]*fieldserver.Server{}, random: rand.New(rand.NewPCG(seed, 1))}
 		history := portedits.History(seed, 5, 1)
 		for n := range history {
 			history[n].NoServicePort = run >= 60
+		}
+		if run >= 90 {
+			history = portedits.TwoPorts(seed, 5, 1)
 		}
 		for n, state := range history {
 			m.context = fmt.Sprintf("seed %d, edit %d of %+v", seed, n, history)
@@ -198,9 +203,11 @@ func (m *model) expectEndpoints() {
 	m.must(runtime.DefaultUnstructuredConverter.FromUnstructured(m.live(desired.ServiceID).Object, service))
 	for _, port := range service.Spec.Ports {
 		serves := func(p pod) bool {
-			listens := p.template.Spec.Containers[0].Ports[0]
 			return p.available && labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(p.template.Labels)) &&
-				(port.TargetPort.IntVal == listens.ContainerPort || listens.Name != "" && port.TargetPort.StrVal == listens.Name)
+				slices.ContainsFunc(p.template.Spec.Containers[0].Ports, func(listens corev1.ContainerPort) bool {
+					return cmp.Or(port.Protocol, corev1.ProtocolTCP) == cmp.Or(listens.Protocol, corev1.ProtocolTCP) &&
+						(port.TargetPort.IntVal == listens.ContainerPort || listens.Name != "" && port.TargetPort.StrVal == listens.Name)
+				})
 		}
 		if slices.ContainsFunc(m.pods, func(p pod) bool { return p.available }) && !slices.ContainsFunc(m.pods, serves) {
 			m.t.Fatalf("%s: port %d, with the target %s and the selector %v, has no endpoint", m.context, port.Port, port.TargetPort.String(), service.Spec.Selector)

@@ -13,8 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -84,7 +82,8 @@ func reasonOf(id desired.ID, exists bool) string {
 	case exists:
 		return "is not updated until the Deployment is, because it would no longer reach the running pods"
 	default:
-		return "is not created, because no container has the port that it targets: set spec.portName to the name of the container's port"
+		return "is not created, because no container has the port that it targets: " +
+			"set spec.portName, or the name in spec.additionalPorts, to the name of the container's port"
 	}
 }
 
@@ -114,25 +113,35 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 		return Wait, nil
 	}
 	// Containers need not declare their ports. A port that is undeclared now is assumed to work in the new pods too.
-	declared := declaredPorts(&pods.Spec.Template)
-	undeclared := func(number int32) bool { return !declared.Has(podPortOf(intstr.FromInt32(number), "")) }
-	reached := func(by *corev1.Service) int {
-		return count(reachedPorts(withoutPorts(by, foreign), &nextPods.Spec.Template, undeclared))
+	before, after := declaredPorts(&pods.Spec.Template), declaredPorts(&nextPods.Spec.Template)
+	reached := func(by *corev1.Service) map[servicePort]bool {
+		return reachedPorts(withoutPorts(by, foreign), &nextPods.Spec.Template, func(port podPort) bool { return !isDropped(port, before, after) })
 	}
-	required := min(count(reachedPorts(withoutPorts(live, foreign), &pods.Spec.Template, anyPort)), reached(desiredService))
-	if reached(live) >= required {
+	now, wanted := reachedPorts(withoutPorts(live, foreign), &pods.Spec.Template, anyPort), reached(desiredService)
+	if keepsPorts(reached(live), now, wanted) {
 		return Proceed, nil
 	}
 	switch next, err := predict[corev1.Service](service); {
 	case err != nil || next == nil:
 		return Proceed, err
-	case reached(next) < required:
+	case !keepsPorts(reached(next), now, wanted):
 		return Wait, nil
 	case len(service.Steps) > 1: // a dry run cannot build on another one
 		return Proceed, nil
 	default:
 		return ProceedWithService, nil
 	}
+}
+
+// keepsPorts reports whether each port that reaches the pods both now and in the desired Service is reached. Ports whose
+// number changes cannot be matched by their key, so they are counted.
+func keepsPorts(reached, now, wanted map[servicePort]bool) bool {
+	for port, reaches := range now {
+		if reaches && wanted[port] && !reached[port] {
+			return false
+		}
+	}
+	return count(reached) >= min(count(now), count(wanted))
 }
 
 // checkService holds back a Service that would lose the running pods while the Deployment is not fully updated. Example: the port is
@@ -175,11 +184,11 @@ func checkService(deployment, service *Child) (Verdict, error) {
 func losesPort(live, next *corev1.Service, pods *corev1.PodTemplateSpec, podsUpdated bool) bool {
 	// Containers need not declare their ports. Updated pods are assumed to listen on every numeric target, and outdated
 	// pods only on the targets of the live Service.
-	targets := sets.Set[intstr.IntOrString]{}
+	targets := portSet{}
 	for _, port := range live.Spec.Ports {
-		targets.Insert(targetOf(port))
+		targets.Insert(podPortOf(targetOf(port), port.Protocol))
 	}
-	listens := func(number int32) bool { return podsUpdated || targets.Has(intstr.FromInt32(number)) }
+	listens := func(port podPort) bool { return podsUpdated || targets.Has(port) }
 	before, after := reachedPorts(&live.Spec, pods, listens), reachedPorts(&next.Spec, pods, listens)
 	fewer := count(after) < count(before)
 	for port, reaches := range after {

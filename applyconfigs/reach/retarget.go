@@ -38,18 +38,11 @@ func Retarget(
 	if err != nil {
 		return nil, err
 	}
-	reaches := func(port corev1.ServicePort) bool {
-		return pods.declares(pods.number(targetOf(port), keyOf(port).protocol))
-	}
 	items, _ := ownership.ValueAt(object.Object, portsPath).([]any)
 	for i, port := range own.Spec.Ports {
-		// The successor of a port has its number or its name. Only the generated port, which comes first, can change both.
-		n := slices.IndexFunc(next.Spec.Ports, func(p corev1.ServicePort) bool { return keyOf(p) == keyOf(port) || p.Name == port.Name })
-		if n < 0 && i > 0 {
-			continue
-		}
-		if successor := next.Spec.Ports[max(n, 0)]; !reaches(port) && reaches(successor) {
-			setTarget(items[i], targetOf(successor))
+		successor := successorOf(i, own.Spec.Ports, next.Spec.Ports)
+		if successor != nil && pods.reachesOnly(*successor, port) {
+			setTarget(items[i], targetOf(*successor))
 			changed = true
 		}
 	}
@@ -57,6 +50,36 @@ func Retarget(
 		return nil, nil
 	}
 	return ownership.NewIntent(types, desired.Manager(), object)
+}
+
+// successorOf returns the next port that has the number or else the name of a live port, or nil. Only the main port, which
+// comes first, can change both.
+func successorOf(i int, live, next []corev1.ServicePort) *corev1.ServicePort {
+	port := live[i]
+	isNew := func(p corev1.ServicePort) bool {
+		return !slices.ContainsFunc(live, func(other corev1.ServicePort) bool { return keyOf(other) == keyOf(p) || other.Name == p.Name })
+	}
+	n := slices.IndexFunc(next, func(p corev1.ServicePort) bool { return keyOf(p) == keyOf(port) })
+	if n < 0 {
+		n = slices.IndexFunc(next, func(p corev1.ServicePort) bool { return p.Name == port.Name })
+	}
+	if n < 0 && i == 0 && isNew(next[0]) {
+		n = 0
+	}
+	if n < 0 || keyOf(next[n]).protocol != keyOf(port).protocol {
+		return nil
+	}
+	return &next[n]
+}
+
+// reachesOnly reports whether the pods declare the target of a port, but not that of another port with the same protocol.
+func (p *Pods) reachesOnly(port, other corev1.ServicePort) bool {
+	protocol := keyOf(port).protocol
+	number, otherNumber := p.number(targetOf(port), protocol), p.number(targetOf(other), protocol)
+	if !p.declares(number, protocol) {
+		protocol = anyProtocol
+	}
+	return p.declares(number, protocol) && !p.declares(otherNumber, protocol)
 }
 
 // ownFields returns the fields of a live object that the manager of an intent owns.

@@ -118,6 +118,26 @@ func TestCheckDecidesWhichChildWaitsForAnother(t *testing.T) {
 			before: exposed, after: exposed + ", portName: http", failures: changes{service: forbidden},
 			dryRuns: []desired.ID{service}, waits: texts{deployment: reach.ServiceCannotFollow},
 		},
+		"a Deployment waits for a blocked Service that would miss one port and keep another that the spec removes": {
+			before: exposed + ", additionalPorts: [{name: a, port: 1, servicePort: 1}, {name: b, port: 2, servicePort: 2}]",
+			after:  exposed + ", additionalPorts: [{name: c, port: 1, servicePort: 1}, {name: b, port: 2}]",
+			taken:  texts{service: nodePort}, waits: texts{deployment: reach.ServiceCannotFollow},
+		},
+		"a Deployment waits for a blocked Service that would miss the UDP port of a shared number": {
+			before: exposed + ", additionalPorts: [{port: 8080, protocol: UDP, servicePort: 53, servicePortName: dns}]",
+			after:  exposed + ", additionalPorts: [{port: 5353, protocol: UDP, servicePort: 53, servicePortName: dns}]",
+			taken:  texts{service: nodePort}, waits: texts{deployment: reach.ServiceCannotFollow},
+		},
+		"a Service waits for a rejected Deployment that has its new target only with another protocol": {
+			before:   exposed + ", targetPortsByNumber: true, additionalPorts: [{name: dns, port: 5353, protocol: UDP, servicePort: 53}]",
+			after:    exposed + ", targetPortsByNumber: true, additionalPorts: [{name: dns, port: 8080, protocol: UDP, servicePort: 53}]",
+			failures: changes{deployment: forbidden}, waits: texts{service: needsPods}, dryRuns: []desired.ID{service},
+		},
+		"a route waits for its port although a blocked Service has that number with UDP": {
+			before: routed + ", additionalPorts: [{name: quic, port: 81, protocol: UDP, servicePort: 81}]",
+			after:  routed + ", additionalPorts: [{name: quic, port: 81, protocol: UDP, servicePort: 81}], servicePort: 81",
+			taken:  texts{service: nodePort}, waits: texts{route: needsPort},
+		},
 		"a Deployment waits for an unreadable Service": {
 			before: exposed, after: exposed + ", portName: http", known: changes{service: unreadable}, waits: texts{deployment: reach.ServiceCannotFollow},
 		},
@@ -127,7 +147,8 @@ func TestCheckDecidesWhichChildWaitsForAnother(t *testing.T) {
 		},
 		"a Service is not created for a yielded port name": {
 			before: "image: a, port: 8080", after: exposed + ", portName: http, conflictPolicy: Yield", taken: texts{deployment: portName},
-			waits: texts{service: "is not created, because no container has the port that it targets: set spec.portName to the name of the container's port"},
+			waits: texts{service: "is not created, because no container has the port that it targets: " +
+				"set spec.portName, or the name in spec.additionalPorts, to the name of the container's port"},
 		},
 
 		"an invalid Service holds back updates and deletions, but no creation": {

@@ -1,6 +1,7 @@
 package together
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -34,7 +35,9 @@ func (s set) waitForNeeded(c *Child) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	isDesired := func(port corev1.ServicePort) bool { return port.Port == ptr.Deref(s.app.ServicePort(), 0) }
+	isDesired := func(port corev1.ServicePort) bool {
+		return port.Port == ptr.Deref(s.app.ServicePort(), 0) && cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP
+	}
 	if service, isService := live.(*corev1.Service); isService && !slices.ContainsFunc(service.Spec.Ports, isDesired) {
 		return "is not applied until " + s.describe(needed.Row) + " has its port", nil
 	}

@@ -20,7 +20,11 @@ var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Contex
 	s := newTestNamespace(ctx)
 	s.apply(ctx, "web", history[0].Spec())
 	s.expectReady(ctx, "web")
-	gaps := s.watchEndpoints(ctx)
+	gaps := s.watchEndpoints(ctx, func(name string) bool { return name != portedits.Foreign && name != portedits.Second })
+	if history[0].Second.Number != 0 {
+		main, second := gaps, s.watchEndpoints(ctx, func(name string) bool { return name == portedits.Second })
+		gaps = func() []string { return append(main(), second()...) }
+	}
 	for _, state := range history {
 		By(fmt.Sprintf("%+v", state))
 		foreign := "{}"
@@ -52,9 +56,15 @@ var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Contex
 		{Image: portedits.Broken, Replicas: 2, Port: 9090, PortName: "http", NoServicePort: true},
 		{Image: portedits.Good, Replicas: 2, Port: 9090, PortName: "http", NoServicePort: true},
 	}),
+	Entry("while a second port changes its name, and then its number in a release that fails", []portedits.State{
+		{Image: portedits.Good, Replicas: 2, Port: 8080, PortName: "app", Second: portedits.Port{Number: 8080, Name: "dns", Protocol: "UDP"}},
+		{Image: portedits.Broken, Replicas: 2, Port: 8080, PortName: "app", Second: portedits.Port{Number: 8080, Name: "quic", Protocol: "UDP"}},
+		{Image: portedits.Broken, Replicas: 2, Port: 8080, PortName: "app", Second: portedits.Port{Number: 8443, Name: "quic", Protocol: "UDP"}},
+		{Image: portedits.Good, Replicas: 2, Port: 8080, PortName: "app", Second: portedits.Port{Number: 8443, Name: "quic", Protocol: "UDP"}},
+	}),
 	Entry("during the generated sequence of port edits with seed 1", portedits.History(1, 3, 2)),
 	Entry("during the generated sequence of port edits with seed 2", portedits.History(2, 3, 2)),
-	Entry("during the generated sequence of port edits with seed 3", portedits.History(3, 3, 2)),
+	Entry("during the generated sequence of edits of two ports with seed 3", portedits.TwoPorts(3, 3, 2)),
 )
 
 var _ = It("The Service still targets the new pods if its apply is rejected after a successful dry run", func(ctx context.Context) {
@@ -79,8 +89,8 @@ var _ = It("The Service still targets the new pods if its apply is rejected afte
 })
 
 // watchEndpoints watches the EndpointSlices in the namespace. The returned function stops the watch, and returns the
-// resource versions at which the operator's port had no ready endpoint.
-func (s *testNamespace) watchEndpoints(ctx context.Context) func() []string {
+// resource versions at which the port whose name matches had no ready endpoint.
+func (s *testNamespace) watchEndpoints(ctx context.Context, matches func(name string) bool) func() []string {
 	GinkgoHelper()
 	w, err := watcher.Watch(ctx, &discoveryv1.EndpointSliceList{}, client.InNamespace(s.name))
 	Expect(err).NotTo(HaveOccurred())
@@ -96,7 +106,7 @@ func (s *testNamespace) watchEndpoints(ctx context.Context) func() []string {
 			delete(serving, slice.Name)
 			if event.Type != watch.Deleted && slices.ContainsFunc(slice.Endpoints,
 				func(e discoveryv1.Endpoint) bool { return *e.Conditions.Ready }) &&
-				slices.ContainsFunc(slice.Ports, func(p discoveryv1.EndpointPort) bool { return *p.Name != portedits.Foreign }) {
+				slices.ContainsFunc(slice.Ports, func(p discoveryv1.EndpointPort) bool { return matches(*p.Name) }) {
 				serving[slice.Name], started = true, true
 			}
 			if started && len(serving) == 0 {

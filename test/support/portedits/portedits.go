@@ -3,6 +3,7 @@
 package portedits
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 )
@@ -25,7 +26,21 @@ type State struct {
 	Paused, Conflicting bool
 	// ForeignTarget is the target of the port Foreign, or empty if there is none.
 	ForeignTarget string
+	// Second is an entry of spec.additionalPorts, unless its number is 0. Protocol is that of the main port, or empty.
+	Second   Port
+	Protocol string
+	// ByNumber is spec.targetPortsByNumber.
+	ByNumber bool
 }
+
+// Port is a further port of the container. The Service has it under the name Second and the number 80 or 90.
+type Port struct {
+	Number         int
+	Name, Protocol string
+}
+
+// Second is the name of State.Second in the Service.
+const Second = "second"
 
 // The values of State.Image. Pods with the image Broken never become ready.
 const (
@@ -42,6 +57,20 @@ func (s State) Spec() string {
 	}
 	if !s.NoServicePort {
 		service += ", servicePort: 80"
+	}
+	if s.Protocol != "" {
+		service += ", protocol: " + s.Protocol
+	}
+	if s.ByNumber {
+		service += ", targetPortsByNumber: true"
+	}
+	if p := s.Second; p.Number != 0 {
+		servicePort := 90
+		if p.Protocol != cmp.Or(s.Protocol, "TCP") {
+			servicePort = 80
+		}
+		service += fmt.Sprintf(", servicePortName: main, additionalPorts: [{name: '%s', port: %d, protocol: %s, servicePort: %d, servicePortName: %s}]",
+			p.Name, p.Number, p.Protocol, servicePort, Second)
 	}
 	return fmt.Sprintf("image: '%s', replicas: %d, port: %d, portName: '%s', expose: ClusterIP, "+
 		"deployment: {spec: {minReadySeconds: 1, template: {metadata: {labels: %s}}}}%s", s.Image, s.Replicas, s.Port, s.PortName, labels, service)
@@ -80,4 +109,34 @@ func History(seed uint64, edits, minReplicas int) []State {
 	}
 	s.Image, s.Paused, s.Conflicting, s.ForeignTarget = Good, false, false, ""
 	return append(history, s)
+}
+
+// TwoPorts is like History, but adds a second port that changes its number and name too. It may share its number with the
+// main port under another protocol, and take over the number that the main port has just left.
+func TwoPorts(seed uint64, edits, minReplicas int) []State {
+	random := rand.New(rand.NewPCG(seed, 2))
+	names, protocols := []string{"grpc", "admin", ""}, []string{"TCP", "UDP"}
+	protocol, byNumber := protocols[random.IntN(2)], random.IntN(3) == 0
+	second := Port{Number: 8080 + random.IntN(4), Name: names[random.IntN(3)], Protocol: protocols[random.IntN(2)]}
+	history := History(seed, edits, minReplicas)
+	for n := range history {
+		s := &history[n]
+		if random.IntN(2) == 0 {
+			second.Name = names[random.IntN(3)]
+		}
+		if random.IntN(3) == 0 {
+			second.Number = 8080 + random.IntN(4)
+		}
+		if second.Number == s.Port && second.Protocol == protocol {
+			second.Number = 8083
+		}
+		if random.IntN(6) == 0 {
+			byNumber = !byNumber
+		}
+		if protocol != "TCP" { // the port Foreign uses TCP
+			s.ForeignTarget = ""
+		}
+		s.Second, s.Protocol, s.ByNumber = second, protocol, byNumber
+	}
+	return history
 }
