@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -53,10 +51,12 @@ func Hints(app *v1alpha1.Application, results ...*outcome.Result) []string {
 func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*outcome.Result) (found hints) {
 	var pods *corev1.PodTemplateSpec
 	for _, result := range results {
-		switch child := predictedChild(result).(type) {
+		predicted := predictedChild(result)
+		found.onProblems(app, sources, predicted)
+		switch child := predicted.(type) {
 		case *appsv1.Deployment:
 			pods = &child.Spec.Template
-			found.onPods(app, sources, &pods.Spec)
+			found.onCopies(app, sources, &pods.Spec)
 			found.onAnnotations(sources, result.Kind, podAnnotations, pods.Annotations)
 			found.onAnnotations(sources, result.Kind, objectAnnotations, child.Annotations)
 		case *corev1.Service:
@@ -96,16 +96,26 @@ func predictedChild(result *outcome.Result) ownership.Object {
 	return child
 }
 
-func (h *hints) onPods(app *v1alpha1.Application, sources *desired.Sources, pods *corev1.PodSpec) {
-	check := func(containers []corev1.Container, isInit bool) {
-		for i := 0; i < len(containers) && !h.full(); i++ {
-			if found := hintsOnContainer(app, &containers[i], isInit); len(found) > 0 && isContainerInSpec(app, sources, containers[i].Name) {
-				*h = firstOf(append(*h, found...), maxHints)
-			}
+// onProblems adds the problems of a child, except for those in the containers of other managers.
+func (h *hints) onProblems(app *v1alpha1.Application, sources *desired.Sources, child ownership.Object) {
+	for problem := range desired.Problems(app, child) {
+		if h.full() {
+			return
+		}
+		if problem.Container == "" || isContainerInSpec(app, sources, problem.Container) {
+			*h = append(*h, printable.Line(problem.Message, maxNote))
 		}
 	}
-	check(pods.Containers, false)
-	check(pods.InitContainers, true)
+}
+
+// onCopies warns about a container in spec.deployment that was probably meant to be the main container.
+func (h *hints) onCopies(app *v1alpha1.Application, sources *desired.Sources, pods *corev1.PodSpec) {
+	for i := 0; i < len(pods.Containers) && !h.full(); i++ {
+		if c := &pods.Containers[i]; c.Name != app.ContainerName() && isCopyOf(&app.Spec, c) && isContainerInSpec(app, sources, c.Name) {
+			h.add("Containers %s and %s both run spec.image: to have only the second, set spec.containerName to %[2]s, "+
+				"and remove its image from spec.deployment", app.ContainerName(), c.Name)
+		}
+	}
 }
 
 // isContainerInSpec reports whether the spec sets any field of a container.
@@ -117,50 +127,10 @@ func isContainerInSpec(app *v1alpha1.Application, sources *desired.Sources, cont
 	})
 }
 
-func hintsOnContainer(app *v1alpha1.Application, c *corev1.Container, isInit bool) (found hints) {
-	rename := "give a port of the container that name"
-	if c.Name == app.ContainerName() && app.Spec.Port != nil {
-		rename = "set spec.portName to it"
-	}
-	switch {
-	case isInit: // spec.containerName cannot name an init container
-		if c.Image == "" {
-			found.add("Init container %s has no image: add one", c.Name)
-		}
-	case c.Image == "":
-		found.add("Container %s has no image, and the container that runs spec.image is named %s: write name: %[2]s, or set spec.containerName to %[1]s",
-			c.Name, app.ContainerName())
-	case c.Name != app.ContainerName() && isCopyOf(&app.Spec, c):
-		found.add("Containers %s and %s both run spec.image: to have only the second, set spec.containerName to %[2]s, "+
-			"and remove its image from spec.deployment", app.ContainerName(), c.Name)
-	}
-	for _, port := range usedPorts(c) {
-		isNamed := func(p corev1.ContainerPort) bool { return p.Name == port.StrVal }
-		if port.Type == intstr.String && !slices.ContainsFunc(c.Ports, isNamed) {
-			found.add("A probe of container %s uses port %s, but the container has %s: %s, or correct the probe",
-				c.Name, port.StrVal, namesOfPorts(c), rename)
-		}
-	}
-	return found
-}
-
 // isCopyOf reports whether a container runs the spec's image with the same command and arguments. If the spec sets an
 // environment, the second container is assumed to be intentional.
 func isCopyOf(spec *v1alpha1.ApplicationSpec, c *corev1.Container) bool {
 	return c.Image == spec.Image && slices.Equal(c.Command, spec.Command) && slices.Equal(c.Args, spec.Args) && len(spec.Env)+len(spec.EnvFrom) == 0
-}
-
-// usedPorts returns the ports that the probes of a container use.
-func usedPorts(c *corev1.Container) (ports []intstr.IntOrString) {
-	for _, probe := range []*corev1.Probe{c.LivenessProbe, c.ReadinessProbe, c.StartupProbe} {
-		if probe != nil && probe.HTTPGet != nil {
-			ports = append(ports, probe.HTTPGet.Port)
-		}
-		if probe != nil && probe.TCPSocket != nil {
-			ports = append(ports, probe.TCPSocket.Port)
-		}
-	}
-	return ports
 }
 
 // namedPort is the key by which a Service finds a container port. A probe uses only the name.
@@ -183,21 +153,30 @@ func portNumbers(pods *corev1.PodSpec) map[namedPort]int32 {
 	return byName
 }
 
-func namesOfPorts(c *corev1.Container) string {
-	var names []string
-	for _, port := range c.Ports {
-		if port.Name != "" {
-			names = append(names, port.Name)
-		}
+// specPort is a port of the spec, with the paths of the fields that set its name and its number in the Service.
+type specPort struct {
+	v1alpha1.Port
+
+	nameField, servicePortField string
+}
+
+// specPortOf returns the one of app.Ports() from which a port of the Service is generated, or nil.
+func specPortOf(app *v1alpha1.Application, ports []v1alpha1.Port, number int32, protocol corev1.Protocol) *specPort {
+	n := slices.IndexFunc(ports, func(p v1alpha1.Port) bool {
+		return p.ServicePort != nil && *p.ServicePort == number && p.Protocol == protocol
+	})
+	if n < 0 {
+		return nil
 	}
-	if len(names) == 0 {
-		return "no port with a name"
+	if index := n - len(ports) + len(app.Spec.AdditionalPorts); index >= 0 {
+		entry := fmt.Sprintf("spec.additionalPorts[%d]", index)
+		return &specPort{ports[n], entry + ".name", entry + ".servicePort"}
 	}
-	return "only " + strings.Join(names, " and ")
+	return &specPort{ports[n], "spec.portName", "spec.servicePort"}
 }
 
 func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, service *corev1.Service, pods *corev1.PodSpec) {
-	byName := portNumbers(pods)
+	byName, ports := portNumbers(pods), app.Ports()
 	for _, port := range service.Spec.Ports {
 		if h.full() {
 			return
@@ -207,23 +186,23 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 		if isNamed {
 			number = byName[namedPort{port.TargetPort.StrVal, protocol}]
 		}
-		isMain := port.Port == ptr.Deref(app.ServicePort(), 0) && protocol == corev1.ProtocolTCP
+		own := specPortOf(app, ports, port.Port, protocol)
 		switch main := app.Spec.Port; {
-		case isNamed && number == 0 && (isMain || isFromPartial(sources, port)):
+		case isNamed && number == 0 && (own != nil || isFromPartial(sources, port)):
 			remedy := "give a port of a container that name, or correct targetPort"
-			if !isFromPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed the container's port
-				remedy = "set spec.portName to the port's current name"
+			if own != nil && port.TargetPort.StrVal == own.Name { // another manager has renamed the container's port
+				remedy = "set " + own.nameField + " to the port's current name"
 			}
 			h.add("Port %d of Service %s targets %s port %s, which no container has: %s",
 				port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
-		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isFromPartial(sources, port)):
+		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (own != nil || isFromPartial(sources, port)):
 			// A headless Service resolves to the pods, so nothing translates the port.
 			remedy := "correct it in spec.service"
-			if isMain && main != nil && number == *main {
-				remedy = fmt.Sprintf("set spec.servicePort to %d", number)
+			if own != nil && number == own.Port.Port {
+				remedy = fmt.Sprintf("set %s to %d", own.servicePortField, number)
 			}
 			h.add("Service %s is headless, so its clients reach port %d of the pods, not %d: %s", service.Name, number, port.Port, remedy)
-		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP &&
+		case main != nil && number == *main && port.Port != *main && protocol == ports[0].Protocol &&
 			app.Spec.ServicePort == nil && isFromPartial(sources, port):
 			h.add("Ports %d and %d of Service %s both target spec.port: to have only the first, set spec.servicePort to %[1]d; to have both, set it to %[2]d",
 				port.Port, *main, service.Name)

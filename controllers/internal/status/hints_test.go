@@ -36,6 +36,28 @@ func TestHintsPointOutLikelyMistakesInSpec(t *testing.T) {
 			[]string{"A probe of container app uses port http, but the container has no port with a name: give a port of the container that name, or correct the probe"},
 		},
 		{
+			"a hook that uses an unknown port name", `{image: a, port: 80, additionalPorts: [{name: admin, port: 81}], lifecycle: {preStop: {httpGet: {port: stop}}, postStart: {httpGet: {port: admin}}}}`,
+			[]string{"A hook of container app uses port stop, but the container has only app and admin: set spec.portName or a name in spec.additionalPorts to it, or correct the hook"},
+		},
+		{
+			"a mount without its volume", `{image: a, volumes: [{name: date, emptyDir: {}}], volumeMounts: [{name: data, mountPath: /a}]}`,
+			[]string{"Container app mounts the volume data, which the pods do not have: add it to spec.volumes, or correct the name; did you mean date?"},
+		},
+		{
+			"an entry in spec.service that repeats an earlier port", `{image: a, port: 4000, portName: "", expose: ClusterIP, service: {spec: {ports: [{name: a, port: 3000, targetPort: 3000}]}}}`,
+			[]string{"The entry for port 3000 in spec.service.spec.ports adds a port beside port 4000, which comes from spec.port, and each of several ports needs a name: " +
+				"remove the entry if it is left from an earlier number, or else set spec.servicePortName"},
+		},
+		{
+			"a headless Service with a further port whose servicePort differs",
+			`{image: a, port: 53, protocol: UDP, expose: ClusterIP, additionalPorts: [{name: tcp, port: 5353, servicePort: 53}], service: {spec: {clusterIP: None}}}`,
+			[]string{"Service web is headless, so its clients reach port 5353 of the pods, not 53: set spec.additionalPorts[0].servicePort to 5353"},
+		},
+		{
+			"two Service ports with the same UDP target", `{image: a, port: 5353, protocol: UDP, expose: ClusterIP, service: {spec: {ports: [{name: b, port: 53, protocol: UDP, targetPort: 5353}]}}}`,
+			[]string{"Ports 53 and 5353 of Service web both target spec.port: to have only the first, set spec.servicePort to 53; to have both, set it to 5353"},
+		},
+		{
 			"a probe of a second container",
 			`{image: a, port: 80, deployment: {spec: {template: {spec: {containers: [{name: side, image: b, startupProbe: {httpGet: {port: stop}}}]}}}}}`,
 			[]string{"A probe of container side uses port stop, but the container has no port with a name: give a port of the container that name, or correct the probe"},
@@ -44,10 +66,10 @@ func TestHintsPointOutLikelyMistakesInSpec(t *testing.T) {
 			"a Service port whose target does not exist", `{image: a, port: 80, expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90, targetPort: metrics}]}}}`,
 			[]string{"Port 90 of Service web targets TCP port metrics, which no container has: give a port of a container that name, or correct targetPort"},
 		},
-		{"a numeric target beside an unnamed container port", `{image: a, port: 8080, portName: "", expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90}]}}}`, nil},
+		{"a numeric target beside an unnamed container port", `{image: a, port: 8080, portName: "", servicePortName: a, expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90}]}}}`, nil},
 		{"a Service that selects other pods", `{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: proxy}, ports: [{name: m, port: 90, targetPort: metrics}]}}}`, nil},
 		{
-			"two Service ports with the same target", `{image: a, port: 8080, expose: LoadBalancer, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}`,
+			"two Service ports with the same target", `{image: a, port: 8080, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 80, targetPort: 8080}]}}}`,
 			[]string{"Ports 80 and 8080 of Service web both target spec.port: to have only the first, set spec.servicePort to 80; to have both, set it to 8080"},
 		},
 		{"two Service ports with the same target, and an explicit servicePort", `{image: a, port: 8080, servicePort: 8080, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 80, targetPort: 8080}]}}}`, nil},
@@ -169,7 +191,8 @@ func TestHintsIgnorePortsOfOtherManagers(t *testing.T) {
 	app.Spec.Port, app.Spec.Expose = new(int32(8080)), v1alpha1.ExposeClusterIP
 	deployment, service := unchangedResults()
 	service.Live = &corev1.Service{Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{
-		{Port: 8080, TargetPort: intstr.FromInt32(8080)}, {Port: 80, TargetPort: intstr.FromInt32(8080)}, {Port: 90, TargetPort: intstr.FromString("theirs")},
+		{Name: "a", Port: 8080, TargetPort: intstr.FromInt32(8080)}, {Name: "b", Port: 80, TargetPort: intstr.FromInt32(8080)},
+		{Name: "c", Port: 90, TargetPort: intstr.FromString("theirs")},
 	}}}
 	if got := Hints(app, deployment, service); len(got) > 0 {
 		t.Errorf("got %q", got)
