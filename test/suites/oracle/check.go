@@ -90,8 +90,8 @@ func newServiceReachesNoPod(s snapshot) bool {
 }
 
 // deploymentUpdateBreaksPort reports whether applying the fields pods to the Deployment, and ports to the Service,
-// would leave fewer Service ports that reach the pods than both the live and the desired Service have. nil fields mean
-// that the child is not updated.
+// would cut off a port that reaches the pods in both the live and the desired Service, or leave fewer working ports than
+// both have. nil fields mean that the child is not updated.
 func deploymentUpdateBreaksPort(s snapshot, pods, ports fields) bool {
 	if s.children[service] == nil || s.children[deployment] == nil || pods == nil {
 		return false
@@ -103,17 +103,14 @@ func deploymentUpdateBreaksPort(s snapshot, pods, ports fields) bool {
 		}
 		return predictApply(applied, live, readOwnership(s.children[kind], live))
 	}
-	reach := func(ports, pods fields) (n int) {
+	reached := func(ports, pods fields) []string {
 		names := pods.ofPorts("name")
-		for _, target := range ports.ofPorts("targetPort") {
-			if slices.Contains(names, target) {
-				n++
-			}
-		}
-		return n
+		return slices.DeleteFunc(ports.items(".spec.ports["), func(port string) bool { return !slices.Contains(names, ports[port+".targetPort"]) })
 	}
 	next := after(deployment, pods)
-	return reach(after(service, ports), next) < min(reach(after(service, nil), after(deployment, nil)), reach(desiredFields(s.app, service), next))
+	left, now, wanted := reached(after(service, ports), next), reached(after(service, nil), after(deployment, nil)), reached(desiredFields(s.app, service), next)
+	return len(left) < min(len(now), len(wanted)) ||
+		slices.ContainsFunc(now, func(port string) bool { return slices.Contains(wanted, port) && !slices.Contains(left, port) })
 }
 
 // ofPorts returns the values of the named field in all ports.

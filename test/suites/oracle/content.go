@@ -43,6 +43,9 @@ func applicationContent(s settings) (map[string]any, error) {
 			spec["paused"], err = strconv.ParseBool(one.value)
 		case "expose":
 			spec["expose"] = one.value
+		case "second":
+			_, isExposed := rest.get("expose")
+			err = setSecondPort(spec, one.value, isExposed)
 		case "policy":
 			spec["conflictPolicy"] = one.value
 		case "deletion":
@@ -345,6 +348,23 @@ func sources(s setting) any {
 		list = append(list, map[string]any{map[string]string{"cm": "configMapRef", "secret": "secretRef"}[source]: map[string]any{"name": name}})
 	}
 	return list
+}
+
+// setSecondPort sets spec.additionalPorts to one entry, from NAME:PORT[:SERVICEPORT[:PROTOCOL]]. It omits servicePort unless
+// there is a Service, because the CRD would reject it.
+func setSecondPort(spec map[string]any, value string, isExposed bool) (err error) {
+	parts := append(strings.Split(value, ":"), "", "", "")
+	entry := map[string]any{}
+	if entry["port"], err = strconv.ParseInt(parts[1], 10, 64); err == nil && parts[2] != "" && isExposed {
+		entry["servicePort"], err = strconv.ParseInt(parts[2], 10, 64)
+	}
+	for field, text := range map[string]string{"name": parts[0], "protocol": parts[3]} {
+		if text != "" {
+			entry[field] = text
+		}
+	}
+	spec["additionalPorts"] = []any{entry}
+	return err
 }
 
 func addPort(parent map[string]any, key, field, number string, s setting) error {

@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -68,8 +69,8 @@ func generatedFields(app *unstructured.Unstructured, kind string) fields {
 			return nil
 		}
 		content := map[string]any{"type": spec["expose"], "selector": selectorLabels(name)}
-		if port, found := spec["port"]; found {
-			content["ports"] = []any{map[string]any{"name": "app", "port": port, "targetPort": "app"}}
+		if ports := portItems(spec, map[string]string{"port": "servicePort", "name": "name", "targetPort": "name", "protocol": "protocol"}); ports != nil {
+			content["ports"] = ports
 		}
 		return flatten(map[string]any{"metadata": metadata, "spec": content})
 	}
@@ -114,10 +115,49 @@ func desiredContainer(spec map[string]any) map[string]any {
 		}
 		container["env"] = env
 	}
-	if port, found := spec["port"]; found {
-		container["ports"] = []any{map[string]any{"name": "app", "containerPort": port}}
+	if ports := portItems(spec, map[string]string{"containerPort": "port", "name": "name", "protocol": "protocol"}); ports != nil {
+		container["ports"] = ports
 	}
 	return container
+}
+
+// specPorts returns spec.port and spec.additionalPorts, all in the form of the latter.
+func specPorts(spec map[string]any) (ports []map[string]any) {
+	if port, found := spec["port"]; found {
+		ports = append(ports, map[string]any{"name": "app", "port": port, "servicePort": port})
+	}
+	entries, _ := spec["additionalPorts"].([]any)
+	for _, entry := range entries {
+		port, _ := entry.(map[string]any)
+		ports = append(ports, port)
+	}
+	return ports
+}
+
+// portItems returns the ports of a child. sources maps each field of an item to the field of the spec's port that it copies.
+// A port without a number in the child is omitted.
+func portItems(spec map[string]any, sources map[string]string) (items []any) {
+	for _, port := range specPorts(spec) {
+		item := map[string]any{}
+		for field, source := range sources {
+			if value, found := port[source]; found {
+				item[field] = value
+			}
+		}
+		if item["port"] != nil || item["containerPort"] != nil {
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
+// isServicePortDefault reports whether a path is the name or the target of a port that the spec generates in the Service.
+func isServicePortDefault(path string, spec map[string]any) bool {
+	return slices.ContainsFunc(specPorts(spec), func(port map[string]any) bool {
+		protocol, _ := port["protocol"].(string)
+		item := fmt.Sprintf(`.spec.ports[port=%v,protocol=%q]`, port["servicePort"], cmp.Or(protocol, "TCP"))
+		return path == item+".name" || path == item+".targetPort"
+	})
 }
 
 func wantsService(spec map[string]any) bool { return spec["expose"] != nil }

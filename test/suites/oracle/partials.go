@@ -76,7 +76,7 @@ var reservedFields = map[string][]string{
 // isOverridableDefault reports whether the operator generates the field by default, so that a partial object may override it.
 func isOverridableDefault(kind, path string, spec map[string]any) bool {
 	return strings.Contains(path, ".metadata.labels.") || path == portName(kind, spec) ||
-		kind == service && (isInside(path, ".spec.selector") || path == servicePort(spec)+".targetPort")
+		kind == service && (isInside(path, ".spec.selector") || isServicePortDefault(path, spec))
 }
 
 // specFaults returns, by kind, the paths in the spec at which a partial object contradicts the rest of the spec. If
