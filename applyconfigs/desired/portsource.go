@@ -34,15 +34,17 @@ func servicePortSource(app *v1alpha1.Application, inList fieldpath.Path) (Source
 // containerPortSource returns the source of a path in the main container's ports. The list, and an item that the spec
 // lacks, belong to the main port.
 func containerPortSource(app *v1alpha1.Application, inList fieldpath.Path) (Source, bool) {
-	p, _ := portIn(app, DeploymentKind, inList)
+	p, isInSpec := portIn(app, DeploymentKind, inList)
 	switch {
 	case len(inList) < 2:
 		spec := &app.Spec // these fields require spec.port
 		isAlone := p.index == mainIndex && spec.Expose == "" && spec.PortName == nil && spec.Protocol == ""
 		return Source{Path: p.field("port"), Held: true, Settable: true, Removable: isAlone}, true
+	case !isInSpec:
 	case inList[1].Equals(nameField):
-		// The name is not removable: the main port would have the default name, and the Service may need one.
-		return Source{Path: p.field("name"), Held: true, Copied: true, Settable: true}, true
+		// Without its name, the main port would have the default name, and a port of the Service another name or target.
+		isOptional := p.index != mainIndex && p.Name != "" && p.ServicePort == nil
+		return Source{Path: p.field("name"), Held: true, Copied: true, Settable: true, Removable: isOptional}, true
 	case inList[1].Equals(fieldpath.FieldNameElement("containerPort")):
 		return Source{Path: p.field("port"), Held: true}, true
 	}

@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/manifests"
@@ -103,6 +104,41 @@ var _ = Describe("The short fields of the pod", func() {
 		expectRedacted("keep", "web", "--all", "--dry-run=server")
 	})
 })
+
+var _ = DescribeTable("The keep command copies a hotfix of the ports and a label into the short fields, and the next release rolls out after",
+	func(ctx SpecContext, mode string) {
+		file := func(image, ports, more string) string {
+			return fmt.Sprintf("{image: %q, expose: ClusterIP, port: 8080, labels: {team: blue}, additionalPorts: [%s], %s}", image, ports, more)
+		}
+		const (
+			released = "{name: grpc, port: 9000, servicePort: 90, appProtocol: grpc}, {name: metrics, port: 9100, servicePort: 91}"
+			kept     = "{name: grpc, port: 9001, servicePort: 90, servicePortName: rpc, appProtocol: h2}, {name: metrics, port: 9100, servicePort: 92}"
+		)
+		applyFile(ctx, mode, file("a:1", released, ""))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		patched("json", "deployment/web", `[{"op": "replace", "path": "/spec/template/spec/containers/0/ports/1/containerPort", "value": 9001}]`)(ctx)
+		patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/1/name", "value": "rpc"}, {"op": "replace", "path": "/spec/ports/1/appProtocol", "value": "h2"},
+  {"op": "replace", "path": "/spec/ports/2/port", "value": 92}, {"op": "replace", "path": "/metadata/labels/team", "value": "red"}]`)(ctx)
+		awaitConflicts(ctx)
+		hotfixed := theService(ctx).Spec.Ports
+		succeeds(ctx, "keep", "web", "--all", "--yes")
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		var want v1alpha1.ApplicationSpec
+		Expect(yaml.Unmarshal([]byte(file("a:1", kept, "serviceLabels: {team: red}")), &want)).To(Succeed())
+		Expect(theApplication(ctx).Spec).To(And(HaveField("AdditionalPorts", Equal(want.AdditionalPorts)), HaveField("Labels", Equal(want.Labels)),
+			HaveField("ServiceLabels", Equal(want.ServiceLabels)), HaveField("Service", BeNil()), HaveField("Deployment", BeNil())))
+		Expect(theService(ctx).Spec.Ports).To(Equal(hotfixed))
+
+		By("releasing other values of the kept fields")
+		applyFile(ctx, mode, file("a:2", released, "serviceLabels: {team: green}"))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theContainer(ctx).Ports).To(HaveExactElements(HaveField("Name", "app"), HaveField("ContainerPort", int32(9000)), HaveField("Name", "metrics")))
+		Expect(theService(ctx).Spec.Ports).To(HaveExactElements(HaveField("Name", "app"), HaveField("Name", "grpc"), HaveField("Port", int32(91))))
+		Expect(theService(ctx).Labels).To(HaveKeyWithValue("team", "green"))
+	},
+	Entry("a client-side apply", clientSide),
+	Entry("a server-side apply", serverSide),
+)
 
 var _ = It("An import moves the pod's fields to the short form only if the cluster's CRD has them", func(ctx SpecContext) {
 	importBothForms := func() (short, long string) {

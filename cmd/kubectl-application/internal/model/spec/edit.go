@@ -2,6 +2,7 @@ package spec
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -82,7 +83,10 @@ func edit(application *unstructured.Unstructured, steps ...Step) (*Edit, error) 
 		if ownership.ValueAt(e.Edited.Object, required) == nil {
 			return nil, fmt.Errorf("the Application %s has no %s", application.GetName(), words.Path(required))
 		}
-		e.applyStep(step)
+		// Several conflicts can lead to the same step.
+		if !reflect.DeepEqual(ownership.ValueAt(e.Edited.Object, step.Path), step.After) {
+			e.applyStep(step)
+		}
 	}
 	return e, nil
 }

@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -36,6 +37,7 @@ type Kept struct {
 	Unresolved []Unresolved
 
 	checks int
+	all    []*children.Child
 }
 
 // Unresolved identifies a conflicting field that Keep could not resolve.
@@ -49,7 +51,7 @@ type Unresolved struct {
 func Keep(
 	application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, options KeepOptions,
 ) (*Kept, error) {
-	k := &Kept{Edit: Edit{Edited: application}}
+	k := &Kept{Edit: Edit{Edited: application}, all: all}
 	for _, child := range all {
 		withDryRun := *child
 		withDryRun.DryRunApply = options.DryRunApply
@@ -102,7 +104,7 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 	}
 	all, tried := &Edit{Edited: k.Edited}, make([]string, 0, len(fields))
 	for _, field := range fields {
-		for edit := range (&conflict{application: all.Edited, child: child, field: field}).candidates(options) {
+		for edit := range (&conflict{application: all.Edited, child: child, all: k.all, field: field}).candidates(options) {
 			all = &Edit{Edited: edit.Edited, Steps: append(all.Steps, edit.Steps...)}
 			tried = append(tried, field.Field)
 			break
@@ -122,7 +124,7 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 
 // resolveOne applies the first candidate edit that ends a field's conflict, and reports whether there was one.
 func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, options KeepOptions) bool {
-	for edit := range (&conflict{application: k.Edited, child: child, field: field}).candidates(options) {
+	for edit := range (&conflict{application: k.Edited, child: child, all: k.all, field: field}).candidates(options) {
 		if k.endsConflicts(child, edit, options, field.Field) {
 			k.add(edit)
 			return true
@@ -212,7 +214,7 @@ func Unset(application *unstructured.Unstructured, child *children.Child, path f
 	if !exists || !source.Held || !source.Copied || !child.Intent.Fields().Has(path) {
 		return nil
 	}
-	edit, err := drop(application, source)
+	edit, err := dropForChild(application, child, source)
 	if err != nil {
 		return nil
 	}
@@ -227,7 +229,9 @@ func Unset(application *unstructured.Unstructured, child *children.Child, path f
 type conflict struct {
 	application *unstructured.Unstructured
 	child       *children.Child
-	field       ownership.FieldConflict
+	// all has every child of the Application. Only their live objects are up to date.
+	all   []*children.Child
+	field ownership.FieldConflict
 	// path is the conflicting field. against is the desired field that path excludes, or nil if path itself is desired
 	// with another value.
 	path, against fieldpath.Path
@@ -251,6 +255,16 @@ func (c *conflict) candidates(options KeepOptions) iter.Seq[*Edit] {
 			}
 		}
 	}
+}
+
+// liveIn returns the live value of a field in any child, or nil.
+func (c *conflict) liveIn(object appobject.ID, path fieldpath.Path) any {
+	for _, child := range c.all {
+		if child.Object == object && child.Live != nil {
+			return ownership.ValueAt(child.Live.Object, path)
+		}
+	}
+	return nil
 }
 
 // affectedPaths returns the child's fields whose source in the spec may have to change: the conflicting field, and the
@@ -282,7 +296,7 @@ func (c *conflict) each(do func(source desired.Source, live any) (*Edit, error))
 }
 
 func (c *conflict) removeFromSpec() []*Edit {
-	return c.each(func(source desired.Source, _ any) (*Edit, error) { return drop(c.application, source) })
+	return c.each(func(source desired.Source, _ any) (*Edit, error) { return dropForChild(c.application, c.child, source) })
 }
 
 func (c *conflict) copyLiveValue() []*Edit {
@@ -290,10 +304,14 @@ func (c *conflict) copyLiveValue() []*Edit {
 		if !source.Held {
 			return add(c.application, source, live)
 		}
-		return set(c.application, source, live)
+		edit, err := c.setForChild(source, live)
+		if err == nil {
+			c.dropDependents(edit)
+		}
+		return edit, err
 	})
-	if exchange := c.exchange(); exchange != nil {
-		return append([]*Edit{exchange}, edits...)
+	if best := cmp.Or(c.exchange(), c.portEdit()); best != nil {
+		return append([]*Edit{best}, edits...)
 	}
 	return append(edits, c.addToSpec()...)
 }

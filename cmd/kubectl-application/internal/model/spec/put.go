@@ -3,6 +3,7 @@ package spec
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	smdvalue "sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
 // Put sets the field or list item at a path, or removes it if the value is nil. It creates missing objects and keyed
@@ -71,6 +72,14 @@ func withoutIndexes(content any) any {
 	return content
 }
 
+// keyValue returns the value of a list item's key. A number that was parsed from managedFields is a float, unlike the numbers in objects.
+func keyValue(key smdvalue.Field) any {
+	if key.Value.IsFloat() {
+		return int64(key.Value.AsFloat())
+	}
+	return key.Value.Unstructured()
+}
+
 // put returns the edited content, or nil if it is empty.
 func put(content any, path fieldpath.Path, value any) any {
 	if len(path) == 0 {
@@ -97,7 +106,7 @@ func put(content any, path fieldpath.Path, value any) any {
 		}
 		item := map[string]any{}
 		for _, key := range *path[0].Key {
-			item[key.Name] = key.Value.Unstructured()
+			item[key.Name] = keyValue(key)
 		}
 		at, list.items = len(list.items), append(list.items, item)
 	}
