@@ -21,7 +21,7 @@ type podChoices struct {
 	image, containerName, portName string
 	port                           int
 	// The other fields are YAML.
-	env, volumes, sidecars, initContainers, labels string
+	env, volumes, sidecars, initContainers, labels, additionalPorts string
 }
 
 func (c podChoices) works() bool { return !strings.Contains(c.image, unpullableImage) }
@@ -37,7 +37,9 @@ type modelRevision struct {
 
 // releaseHistory performs a random sequence of releases and manual changes, and keeps a model of their revisions.
 type releaseHistory struct {
-	random         *rand.Rand
+	random *rand.Rand
+	// ports chooses the additional ports, independently of the rest of the history.
+	ports          *rand.Rand
 	mode, strategy string
 	replicas       int
 	isLongForm     bool
@@ -53,7 +55,7 @@ type releaseHistory struct {
 }
 
 func newReleaseHistory(seed uint64) *releaseHistory {
-	h := &releaseHistory{random: rand.New(rand.NewPCG(seed, 0)), file: podChoices{containerName: "app", portName: "app", port: 8080}}
+	h := &releaseHistory{random: rand.New(rand.NewPCG(seed, 0)), ports: rand.New(rand.NewPCG(seed, 1)), file: podChoices{containerName: "app", portName: "app", port: 8080}}
 	h.mode, h.strategy = h.pick(clientSide, serverSide), h.pick("type: RollingUpdate", "type: Recreate", "rollingUpdate: {maxSurge: 0, maxUnavailable: 1}")
 	h.replicas = 1 + h.random.IntN(2)
 	h.isLongForm, h.mayRename = h.random.IntN(2) == 0, h.random.IntN(2) == 0
@@ -74,6 +76,7 @@ func (h *releaseHistory) editFile(repository string) {
 		h.images++
 		h.file.image = repository + ":" + strconv.Itoa(h.images)
 	}
+	h.editPorts()
 	for range 1 + h.random.IntN(4) {
 		switch f := &h.file; h.random.IntN(8) {
 		case 0:
@@ -98,6 +101,20 @@ func (h *releaseHistory) editFile(repository string) {
 	}
 }
 
+// editPorts may add, remove, renumber, rename and reorder the file's additional ports.
+func (h *releaseHistory) editPorts() {
+	if h.ports.IntN(3) == 0 {
+		return
+	}
+	entries := []string{
+		fmt.Sprintf("{name: grpc, port: %d, servicePort: 90, appProtocol: grpc}", 9000+h.ports.IntN(2)),
+		fmt.Sprintf("{name: '%s', port: 9100, servicePort: 91, servicePortName: metrics}", []string{"metrics", "prom", ""}[h.ports.IntN(3)]),
+		"{port: 9100, protocol: UDP}",
+	}
+	h.ports.Shuffle(len(entries), func(i, j int) { entries[i], entries[j] = entries[j], entries[i] })
+	h.file.additionalPorts = strings.Join(entries[:h.ports.IntN(len(entries)+1)], ", ")
+}
+
 // spec returns the spec of the file.
 func (h *releaseHistory) spec() string {
 	f := h.file
@@ -118,6 +135,7 @@ func (h *releaseHistory) spec() string {
 		short = ""
 		template = optional("metadata: {labels: {%s}}", f.labels) + fmt.Sprintf("spec: {%scontainers: [{%sname: %s}, %s]}", pod, main, f.containerName, f.sidecars)
 	}
+	short += optional("servicePortName: web, additionalPorts: [%s]", f.additionalPorts)
 	return fmt.Sprintf("{image: '%s', replicas: %d, containerName: %s, port: %d, portName: '%s', servicePort: 80, expose: ClusterIP, %sdeployment: {spec: {%s%s, strategy: {%s}}}}",
 		f.image, h.replicas, f.containerName, f.port, f.portName, optional("selector: %s", h.selector)+short, optional("template: {%s}", template), h.deadline(), h.strategy)
 }

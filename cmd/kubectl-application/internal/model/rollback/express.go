@@ -31,6 +31,9 @@ type editor struct {
 	// child is the Deployment, and built its pod template, as of the last call of build.
 	child *children.Child
 	built template
+	// serviceSteps are the changes of spec.service.
+	serviceSteps []spec.Step
+	warnings     []string
 }
 
 // maxSortRounds bounds the attempts to order the lists. Ordering one list can add its container to spec.deployment,
@@ -43,7 +46,7 @@ func (e *editor) express(main string) error {
 	if err := e.setContainerName(main); err != nil {
 		return err
 	}
-	if err := e.setPort(); err != nil {
+	if err := e.setPorts(); err != nil {
 		return err
 	}
 	if err := e.setValues(); err != nil {
@@ -210,8 +213,11 @@ func (e *editor) steps() (steps []spec.Step) {
 		}
 	}
 	for _, short := range desired.ShortFields(e.child.App) {
-		add(specPath(short.Name), short.Path)
+		if short.Name != additionalPorts {
+			add(specPath(short.Name), short.Path)
+		}
 	}
+	steps = append(steps, e.portSteps()...)
 	add(spec.LongPath(nil), nil)
 	return steps
 }

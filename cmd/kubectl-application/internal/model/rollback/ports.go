@@ -1,70 +1,130 @@
 package rollback
 
 import (
-	"errors"
 	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 )
 
-// containerPort is a TCP port of a container. The name may be empty.
-type containerPort struct {
-	number int64
-	name   string
-}
+const (
+	additionalPorts = "additionalPorts"
+	// maxAdditionalPorts is the CRD's limit.
+	maxAdditionalPorts = 64
+)
 
-func tcpPorts(list any) (ports []containerPort) {
-	for _, item := range itemsOf(list) {
-		if port := fieldsOf(item); port["protocol"] == nil || port["protocol"] == string(corev1.ProtocolTCP) {
-			number, _ := port["containerPort"].(int64)
-			name, _ := port["name"].(string)
-			ports = append(ports, containerPort{number, name})
-		}
-	}
-	return ports
-}
-
-// setPort restores spec.port and spec.portName. If it changes them, it removes the main container's ports from
-// spec.deployment, where they could collide with the new values. setValues then writes the target's other ports.
-func (e *editor) setPort() error {
+// setPorts restores spec.port and spec.additionalPorts. If it changes them, it removes the main container's ports from
+// spec.deployment, where they could collide with the new values. setValues then writes the rest of the target's ports.
+func (e *editor) setPorts() error {
 	app := e.child.App
 	path := field(containerPath(app.ContainerName()), "ports")
 	if reflect.DeepEqual(e.built.at(path), e.target.at(path)) {
 		return nil
 	}
-	inLongForm := tcpPorts(ownership.ValueAt(e.edited.Object, spec.LongPath(path)))
-	if app.Spec.Port == nil && (app.Spec.Expose != "" || len(inLongForm) > 0) {
-		return nil // the spec has its ports in the partial objects, and spec.port would add one to the Service
+	before, roles, old := e.edited.DeepCopy(), rolesOf(app, portsIn(e.built.at(path))), portsIn(e.target.at(path))
+	paired := successors(app, roles, old)
+	// With spec.expose, a new spec.port would add a port to the Service.
+	if app.Spec.Port == nil && app.Spec.Expose == "" && len(old) > 0 && paired[0] == nil && old[0].protocol == corev1.ProtocolTCP &&
+		!slices.ContainsFunc(roles, isInLongForm) {
+		paired[0] = &role{containerPort: containerPort{protocol: corev1.ProtocolTCP}, short: &v1alpha1.Port{}, entry: -1}
 	}
-	var current containerPort
-	others := tcpPorts(e.built.at(path))
-	if n := slices.IndexFunc(others, func(p containerPort) bool { return app.Spec.Port != nil && p.number == int64(*app.Spec.Port) }); n >= 0 {
-		current = others[n]
-		others = slices.Delete(others, n, n+1)
+	if err := e.setAdditionalPorts(roles, paired, itemsOf(e.target.at(path))); err != nil {
+		return err
 	}
-	restored := predecessor(current, others, tcpPorts(e.target.at(path)))
-	if restored == current {
+	if n := slices.IndexFunc(paired, func(r *role) bool { return r != nil && r.isMain() }); n >= 0 {
+		inLongForm := portsIn(ownership.ValueAt(e.edited.Object, spec.LongPath(path)))
+		if err := e.setMainPort(paired[n].containerPort, old[n], inLongForm); err != nil {
+			return err
+		}
+	} else if app.Spec.Port != nil {
+		for _, name := range []string{"port", "portName", "protocol", "servicePort", "servicePortName", "appProtocol", "nodePort"} {
+			e.remove(specPath(name))
+		}
+	}
+	if reflect.DeepEqual(before, e.edited) {
 		return nil
 	}
 	e.remove(spec.LongPath(path))
-	if restored.number == 0 {
-		if app.Spec.Expose != "" {
-			return errors.New("the revision's main container has no port for spec.port, so the Service would not reach it: remove spec.expose first")
-		}
-		e.remove(specPath("port"))
-		e.remove(specPath("portName"))
-		return e.build()
-	}
-	spec.Put(e.edited, specPath("port"), restored.number)
-	if err := e.setPortName(restored.name, current.name != "" && slices.Contains(inLongForm, current)); err != nil {
+	if err := e.adjustService(roles, paired); err != nil {
 		return err
 	}
 	return e.build()
+}
+
+func isInLongForm(r *role) bool { return r != nil && r.short == nil }
+
+// setAdditionalPorts writes the entries in the revision's order. An entry keeps its settings for the Service, and a port
+// that the spec lacks gets none.
+func (e *editor) setAdditionalPorts(roles, paired []*role, items []any) error {
+	current := itemsOf(ownership.ValueAt(e.edited.Object, specPath(additionalPorts)))
+	takesNew := len(current) > 0 || !slices.ContainsFunc(roles, isInLongForm)
+	room := maxAdditionalPorts - len(current)
+	var entries []any
+	for n, port := range portsIn(items) {
+		switch r := paired[n]; {
+		case r == nil:
+			isSupported, err := e.isSupported(additionalPorts)
+			if err != nil {
+				return err
+			}
+			// The ports of spec.deployment follow the entries, and only they can have a port on the host.
+			takesNew = takesNew && isSupported && room > 0 && fieldsOf(items[n])["hostPort"] == nil && fieldsOf(items[n])["hostIP"] == nil
+			if !takesNew {
+				continue
+			}
+			entries, room = append(entries, withPort(map[string]any{}, containerPort{protocol: corev1.ProtocolTCP}, port)), room-1
+			if e.child.App.Spec.Expose != "" {
+				e.warn("the port %s is restored in the container only, because a revision does not record the Service: set its servicePort if clients need it", port)
+			}
+		case isInLongForm(r):
+			takesNew = false
+		case !r.isMain():
+			r.restoredEntry = len(entries)
+			entries = append(entries, withPort(fieldsOf(current[r.entry]), r.containerPort, port))
+		}
+	}
+	if len(entries) > 0 {
+		spec.Put(e.edited, specPath(additionalPorts), entries)
+	} else if len(current) > 0 {
+		e.remove(specPath(additionalPorts))
+	}
+	return nil
+}
+
+// withPort changes the fields of an entry of spec.additionalPorts in which two ports differ, and returns the entry.
+func withPort(entry map[string]any, current, restored containerPort) map[string]any {
+	entry["port"] = restored.number
+	set := func(name, from, to, byDefault string) {
+		if from == to {
+			return
+		}
+		if entry[name] = to; to == byDefault {
+			delete(entry, name)
+		}
+	}
+	set("name", current.name, restored.name, "")
+	set("protocol", string(current.protocol), string(restored.protocol), string(corev1.ProtocolTCP))
+	return entry
+}
+
+func (e *editor) setMainPort(current, restored containerPort, inLongForm []containerPort) error {
+	if current == restored {
+		return nil
+	}
+	spec.Put(e.edited, specPath("port"), restored.number)
+	if current.protocol != restored.protocol {
+		if err := e.setName("protocol", string(restored.protocol), string(corev1.ProtocolTCP)); err != nil {
+			return err
+		}
+	}
+	// The CRD compares the entries with spec.portName, and does not see a name in spec.deployment.
+	hasEntries := ownership.ValueAt(e.edited.Object, specPath(additionalPorts)) != nil
+	return e.setPortName(restored.name, !hasEntries && current.name != "" && slices.Contains(inLongForm, current))
 }
 
 // setPortName sets spec.portName, unless spec.deployment is to override the default name, as it must under a CRD without
@@ -81,19 +141,14 @@ func (e *editor) setPortName(name string, isOverridden bool) error {
 	return e.setName("portName", name, v1alpha1.DefaultPortName)
 }
 
-// predecessor returns the one of a revision's ports that had the role of the current spec.port, or the zero value. It
-// never returns a port that the spec still has for another purpose, such as metrics.
-func predecessor(current containerPort, others, old []containerPort) containerPort {
-	for _, fits := range []func(containerPort) bool{
-		func(p containerPort) bool { return p.name == current.name && p.name != "" },
-		func(p containerPort) bool { return p.number == current.number },
-		func(p containerPort) bool {
-			return !slices.ContainsFunc(others, func(o containerPort) bool { return o.name == p.name && (o.name != "" || o.number == p.number) })
-		},
-	} {
-		if n := slices.IndexFunc(old, fits); n >= 0 {
-			return old[n]
+// portSteps returns the differences in the lists of ports that are not part of spec.deployment.
+func (e *editor) portSteps() (steps []spec.Step) {
+	list := specPath(additionalPorts)
+	for n := range max(len(itemsOf(ownership.ValueAt(e.original.Object, list))), len(itemsOf(ownership.ValueAt(e.edited.Object, list)))) {
+		path := join(list, fieldpath.IndexElement(n))
+		if before, after := ownership.ValueAt(e.original.Object, path), ownership.ValueAt(e.edited.Object, path); !reflect.DeepEqual(before, after) {
+			steps = append(steps, spec.Step{Path: path, Before: before, After: after})
 		}
 	}
-	return containerPort{}
+	return append(steps, e.serviceSteps...)
 }

@@ -54,6 +54,7 @@ func (p *Plan) compute(readSchema schemaReader) error {
 		return err
 	}
 	p.edited, p.after, p.Steps = e.edited, e.child, e.steps()
+	p.Warnings = append(p.Warnings, e.warnings...)
 	p.findClaims()
 	if len(p.Steps) == 0 {
 		return nil

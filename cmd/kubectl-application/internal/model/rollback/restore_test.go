@@ -195,7 +195,7 @@ func TestRollbackReturnsToEarlierSpecInBothDirections(t *testing.T) {
 		"unnamed port":             {exposed + "port: 8080, portName: ''", exposed + "port: 8080, portName: http"},
 		"no port":                  {"args: [a]", "port: 8080, portName: http"},
 		"port beside another":      {exposed + "port: 8080, " + inPartial("ports: ["+metrics+"]"), exposed + "port: 9090, portName: http, " + inPartial("ports: ["+metrics+"]")},
-		"additional port":          {"port: 8080", "port: 8080, " + inPartial("ports: ["+metrics+"]")},
+		"additional port":          {"port: 8080", "port: 8080, additionalPorts: [{name: metrics, port: 9100}]"},
 		"ports in spec.deployment": {inPartial("ports: [{containerPort: 1, protocol: TCP}]"), inPartial("ports: [{containerPort: 2, protocol: TCP}]")},
 		"port name in spec.deployment": {
 			"port: 1, " + inPartial("ports: [{containerPort: 1, protocol: TCP, name: one}]"), "port: 2, " + inPartial("ports: [{containerPort: 2, protocol: TCP, name: two}]"),
@@ -330,6 +330,10 @@ func TestRollbackUsesOnlyFieldsOfTheClustersCRD(t *testing.T) {
 	must(t, err)
 	checkPlan(t, p, "image: old, port: 8080, "+
 		inPod("volumes: [{name: v, emptyDir: {}}], containers: [{name: app, ports: [{name: http, containerPort: 8080, protocol: TCP}]}]"), nil)
+
+	p, err = r.restore(candidate{revisionOf(t, 1, "image: old, port: 9090, additionalPorts: [{port: 1}]", ""), 1})
+	must(t, err)
+	checkPlan(t, p, "image: old, port: 9090, "+inPartial("ports: [{containerPort: 1, protocol: TCP}]"), nil)
 
 	_, err = r.restore(candidate{revisionOf(t, 1, "image: old, containerName: web", ""), 1})
 	checkError(t, err, "lacks spec.containerName")
