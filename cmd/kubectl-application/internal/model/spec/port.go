@@ -60,7 +60,7 @@ func portItem(key string, number int64, protocol corev1.Protocol) fieldpath.Path
 // portAt returns the port of the short fields from which an item of the conflicting child is generated, or nil.
 func (c *conflict) portAt(item fieldpath.Path) *shortPort {
 	image := desired.ImagePath(c.child.App)
-	inContainer := append(image[:len(image)-1], fieldpath.FieldNameElement("ports"))
+	inContainer := slices.Concat(image[:len(image)-1], fieldpath.MakePathOrDie("ports"))
 	for _, p := range shortPorts(c.child.App) {
 		if c.child.Object == appobject.Service && p.ServicePort != nil && item.Equals(p.inService()) ||
 			c.child.Object == appobject.Deployment && item.Equals(append(inContainer.Copy(), portItem("containerPort", int64(p.Port.Port), p.Protocol))) {
