@@ -42,13 +42,58 @@ var _ = Describe("The plugin warns", func() {
 		}
 	})
 
+	It("of a release that removes the port to which spec.service pins the Service", withControllers, func(ctx SpecContext) {
+		const pinned = "image: 'a:1', expose: ClusterIP, servicePort: 80, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}, "
+		const warning = "Port 80 of service/web targets TCP port 8080, which the pods of this release do not declare"
+		givenSynced(ctx, "{"+pinned+"port: 8080}")
+		Expect(plugin(ctx, "wait", "web").stderr).NotTo(ContainSubstring("targets"))
+		Expect(diff(ctx, pinned+"port: 9090").stderr).To(ContainSubstring(warning))
+
+		givenSynced(ctx, "{"+pinned+"port: 9090}")
+		r := plugin(ctx, "wait", "web")
+		Expect(r.code).To(BeZero())
+		Expect(r.stderr).To(ContainSubstring(warning))
+		Expect(succeeds(ctx, "status", "web", "--output=json")).To(ContainSubstring(warning))
+		Expect(succeeds(ctx, "status")).To(MatchRegexp(`\nweb .* StaleTargetPort\n`))
+
+		givenSynced(ctx, "{image: 'a:1', expose: ClusterIP, servicePort: 80, port: 9090}")
+		Expect(succeeds(ctx, "status", "web", "--output=json")).NotTo(ContainSubstring("StaleTargetPort"))
+	})
+
+	It("of a port name that a probe uses and the container lacks", func(ctx SpecContext) {
+		const spec, warning = "image: 'a:1', port: 8080, readinessProbe: {httpGet: {port: http}}", "A probe of container app uses port http"
+		Expect(diff(ctx, spec).stderr).To(ContainSubstring(warning))
+		givenSynced(ctx, "{"+spec+"}")
+		Expect(succeeds(ctx, "status", "web", "--output=json")).To(And(ContainSubstring(warning), ContainSubstring("UnknownPortName")))
+	})
+
+	DescribeTable("of the cause of a rejection, in the same words as the status", func(ctx SpecContext, edit, cause string) {
+		const base = "image: 'a:1', expose: ClusterIP, portName: '', service: {spec: {ports: [{name: web, port: 3000, targetPort: 3000}]}}, "
+		givenSynced(ctx, "{"+base+"port: 3000}")
+		Expect(diff(ctx, base+edit).stderr).To(ContainSubstring(cause))
+		Expect(pluginWithInput(ctx, manifest("{"+base+edit+"}"), "render", "--filename=-").stderr).To(ContainSubstring(cause))
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch={spec: {"+edit+"}}")
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring(cause)))
+	},
+		Entry("for an entry of spec.service with an earlier port", "port: 4000", "The entry for port 3000 in spec.service.spec.ports adds a port beside port 4000"),
+		Entry("for a mount without its volume", "port: 3000, volumeMounts: [{name: data, mountPath: /a}]",
+			"Container app mounts the volume data, which the pods do not have: add it to spec.volumes"),
+	)
+
+	It("of a renamed further port, and names its entry", func(ctx SpecContext) {
+		const spec = "image: 'a:1', expose: ClusterIP, port: 53, additionalPorts: [{port: 53, protocol: UDP, servicePort: 53, "
+		givenSynced(ctx, "{"+spec+"name: dns}]}")
+		Expect(diff(ctx, spec+"name: udp}]").stderr).To(ContainSubstring(`servicePortName: "dns"  # in additionalPorts[0]`))
+		Expect(diff(ctx, spec+"name: udp, servicePortName: dns}]").stderr).To(BeEmpty())
+	})
+
 	DescribeTable("of a renamed port, with a snippet that keeps the name", withControllers, func(ctx SpecContext, before, after, name string) {
 		const exposed = "image: 'a:1', expose: ClusterIP, "
 		givenSynced(ctx, "{"+exposed+before+"}")
 		r := diff(ctx, exposed+after)
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("kube-proxy refuses connections"))
-		snippet := regexp.MustCompile(`(?m)^  (service|portName): .*$`).FindString(r.stderr)
+		snippet := regexp.MustCompile(`(?m)^  (service|servicePortName): .*$`).FindString(r.stderr)
 		Expect(snippet).NotTo(BeEmpty())
 
 		pinned := exposed + after + "," + snippet

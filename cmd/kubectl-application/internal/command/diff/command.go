@@ -8,12 +8,14 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
@@ -47,7 +49,8 @@ has not applied yet. Nothing is changed.
 The command builds the same apply configurations as the operator, and sends them to the API server as unforced dry runs,
 as the operator's field manager. Lines that begin with # list the conflicts, the updates that they block, and the fields
 that the operator would release, with their resulting values. Warnings name a renamed port of the Service, which
-refuses connections for a moment, and PodDisruptionBudgets that would select the same pods.
+refuses connections for a moment, a port that the Service, a probe or a hook would use and the pods would lack, and
+PodDisruptionBudgets that would select the same pods.
 
 The result depends on how you apply the file: client-side apply keeps fields that other tools have set in the
 Application, while --server-side decides by field ownership. By default, diff assumes the method that you or a GitOps
@@ -106,6 +109,11 @@ func (o *options) run(ctx context.Context, args []string) error {
 		Target: o.factory.Target, FromFile: len(args) == 0, Redact: o.redact,
 	}
 	differs, budgets := false, map[string][]state.Budget{}
+	readSchema := sync.OnceValues(func() (*crd.Schema, error) { return crd.Read(c) })
+	isSupported := func(field string) bool { // without the schema, the advice uses the fields that every CRD has
+		schema, err := readSchema()
+		return err == nil && schema != nil && schema.Has(field)
+	}
 	for _, s := range subjects {
 		view.Warn(s)
 		if !s.App.DeletionTimestamp.IsZero() {
@@ -126,7 +134,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		view.WarnOfSideEffects(s.App, effects)
+		view.WarnOfSideEffects(s.App, effects, isSupported)
 		differs = differs || slices.ContainsFunc(outcomes, (*operatorapply.Outcome).Differs)
 	}
 	if differs {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
@@ -29,8 +30,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Use:   "render -f FILE",
 		Short: "Print the apply configurations of an Application, without a cluster",
 		Long: `Show the apply configurations that the operator builds from the Applications in a file. They have only the fields that
-the operator owns on the Deployment and the Service. This needs no cluster. The exit code is 1 if the spec is invalid, or if the pods lack an image or a
-mounted volume.
+the operator owns on the Deployment and the Service. This needs no cluster. The exit code is 1 if the spec is invalid, if the pods lack an image or a
+mounted volume, or if one of several ports of the Service lacks a name. A warning names a port that a probe or hook uses and its container lacks.
 
 "kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference
 only if the file has the Application's uid, which the API server assigns. Do not apply output without that reference to
@@ -72,11 +73,15 @@ func (o *options) run() error {
 		for i := range read.Applications {
 			app := &read.Applications[i]
 			configs, err := children.Configurations(app.Application)
+			var warnings []string
 			if err == nil {
-				err = children.CheckPods(app.Application, configs[0])
+				warnings, err = children.Check(app.Application, configs...)
 			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", app.Origin, err)
+			}
+			for _, warning := range warnings {
+				fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s.\n", printable.Text(app.Origin), warning)
 			}
 			if err := p.Configurations(app.Application, configs); err != nil {
 				return err

@@ -104,6 +104,14 @@ func TestIncompletePodsPrintNothing(t *testing.T) {
 	}
 }
 
+func TestUnknownPortNameIsOnlyAWarning(t *testing.T) {
+	stdout, stderr, err := run(t, simple+"  readinessProbe: {httpGet: {port: probe}}\n  lifecycle: {preStop: {httpGet: {port: stop}}}\n", "--filename=-")
+	if err != nil || stdout == "" || !strings.Contains(stderr, "A probe of container app uses port probe") ||
+		!strings.Contains(stderr, "A hook of container app uses port stop") {
+		t.Errorf("got %v\n%s", err, stderr)
+	}
+}
+
 func TestInvalidInputIsExplained(t *testing.T) {
 	for message, args := range map[string][]string{
 		"no file: name one with --filename":                    {},

@@ -149,6 +149,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		return w.cannotRead(t, r.state.PodsErr, timedOut)
 	case v.Outcome == rollout.Succeeded:
 		t.Print(v, nil)
+		t.Warn(r.state.StaleTargets())
 		w.succeeded(t, v)
 		return true
 	case v.Outcome == rollout.Pending && !timedOut:

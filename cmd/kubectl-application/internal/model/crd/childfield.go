@@ -144,6 +144,8 @@ func (f childField) shortPath(short []desired.ShortField) (path string, isComple
 		case s.Kind.Kind != f.child.GroupVersionKind().Kind:
 		case s.Copied && managedfields.IsWithin(f.path, s.Path):
 			return "spec." + s.Name + format(f.path[len(s.Path):]), true
+		case s.Path.Equals(f.path) && s.Name == "port":
+			return "spec.port or spec.additionalPorts", false
 		case s.Path.Equals(f.path):
 			return "spec." + s.Name, len(f.item(anyItem).path) == len(f.path)
 		case last == end+2 && managedfields.IsWithin(f.path, s.Path) && (f.name() == "containerPort" || f.name() == "targetPort"):

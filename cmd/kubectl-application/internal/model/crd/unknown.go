@@ -51,5 +51,17 @@ func (s *Schema) suggest(path string) string {
 	if similar != "" {
 		return similar
 	}
+	if others := otherSpellings(name, slices.Sorted(maps.Keys(parent.Properties))); len(names) > 2 && len(others) > 0 {
+		return "; did you mean " + strings.Join(others, " or ") + "?"
+	}
 	return "; if the operator supports this field, update the plugin"
+}
+
+// otherSpellings returns the fields that are a name with or without a qualifier, such as secretName for name, or port for
+// containerPort. Kubernetes' types use both spellings.
+func otherSpellings(name string, fields []string) []string {
+	qualifies := func(long, short string) bool {
+		return short != "" && strings.HasSuffix(long, strings.ToUpper(short[:1])+short[1:])
+	}
+	return slices.DeleteFunc(fields, func(field string) bool { return !qualifies(field, name) && !qualifies(name, field) })
 }

@@ -2,6 +2,7 @@ package operatorapply
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -58,7 +59,7 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, pinned bool) 
 		err = c.DryRunPatch(ctx, config, patch, operator.Name)
 	}
 	if err != nil {
-		return explainRejection(err)
+		return explainRejection(child, err)
 	}
 	if isNewOwner {
 		setBlocking(config, child.App, new(true))
@@ -78,10 +79,15 @@ func setBlocking(child *unstructured.Unstructured, app *v1alpha1.Application, bl
 	child.SetOwnerReferences(references)
 }
 
-// explainRejection adds to a validation error that it concerns the operator's apply, not the user's file.
-func explainRejection(err error) error {
-	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
-		return fmt.Errorf("the API server would reject the operator's apply: %w", err)
+// explainRejection adds to a validation error that it concerns the operator's apply, not the user's file. It also
+// adds the fields of the spec to correct, if they are known.
+func explainRejection(child *children.Child, err error) error {
+	if !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
+		return err
+	}
+	err = fmt.Errorf("the API server would reject the operator's apply: %w", err)
+	if _, problems := children.Check(child.App, child.Intent.Object()); problems != nil {
+		return errors.Join(err, problems)
 	}
 	return err
 }

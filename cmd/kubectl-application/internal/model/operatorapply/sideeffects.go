@@ -10,7 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -23,6 +26,8 @@ type SideEffects struct {
 	Renamed []RenamedPort
 	// CanKeepNames is set if the Service would be valid with the old names.
 	CanKeepNames bool
+	// Warnings are sentences about references to ports that the pods would lack.
+	Warnings []string
 }
 
 // RenamedPort is a port of a Service after the reconcile, with its name before it.
@@ -30,16 +35,22 @@ type RenamedPort struct {
 	corev1.ServicePort
 
 	OldName string
+	// SpecPort is the index in the Application's Ports of the port whose servicePortName can keep the old name. It is -1
+	// if spec.service defines the port or its name.
+	SpecPort int
 }
 
 // SideEffectsOf returns the side effects of the outcomes for one Application. Budgets are those of its namespace.
 func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget) (effects SideEffects, err error) {
+	var pods, ports *Outcome
 	var deployment *appsv1.Deployment
 	for _, o := range outcomes {
 		switch o.Child.Object.GroupVersionKind().Kind {
 		case "Deployment":
+			pods = o
 			deployment, err = typed[appsv1.Deployment](o.After)
 		case "Service":
+			ports = o
 			effects.Renamed, effects.CanKeepNames, err = o.renamedPorts()
 		case "PodDisruptionBudget":
 			budgets, err = o.budgetsAfter(budgets)
@@ -49,7 +60,22 @@ func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget) (effects SideEff
 		}
 	}
 	effects.Overlap = state.FindOverlap(budgets, deployment, nil)
-	return effects, nil
+	if deployment != nil {
+		effects.Warnings, err = portWarnings(pods, ports, deployment)
+	}
+	return effects, err
+}
+
+// portWarnings returns the warnings about references to ports that the next Deployment lacks. The outcome for the Service
+// may be nil.
+func portWarnings(pods, ports *Outcome, next *appsv1.Deployment) ([]string, error) {
+	warnings, _ := children.Check(pods.Child.App, pods.After) // the dry run reports what the API server rejects
+	before, err := typed[appsv1.Deployment](pods.Before)
+	if err != nil || before == nil || ports == nil {
+		return warnings, err
+	}
+	releases := children.Releases{Current: &next.Spec.Template, Earlier: []*corev1.PodTemplateSpec{&before.Spec.Template}}
+	return append(warnings, ports.Child.StaleTargets(releases)...), nil
 }
 
 // budgetsAfter returns the budgets of the namespace after the outcome for one of them.
@@ -72,6 +98,15 @@ func (o *Outcome) renamedPorts() (renamed []RenamedPort, canKeepNames bool, err 
 		return nil, false, err
 	}
 	renamed, canKeepNames = renamedPorts(before.Spec.Ports, after.Spec.Ports, ptr.Deref(o.Child.App.ServicePort(), 0))
+	sources := desired.SourcesOf(o.Child.App)
+	for i := range renamed {
+		port := &renamed[i]
+		name := fieldpath.MakePathOrDie("spec", "ports", fieldpath.KeyByFields("port", int64(port.Port), "protocol", string(port.Protocol)), "name")
+		port.SpecPort = o.Child.SpecPort(port.ServicePort)
+		if source, _ := sources.Of(desired.ServiceKind.Kind, name); source.Partial != "" {
+			port.SpecPort = -1
+		}
+	}
 	return renamed, canKeepNames, nil
 }
 

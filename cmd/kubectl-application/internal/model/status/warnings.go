@@ -13,8 +13,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -31,7 +33,7 @@ type Warning struct {
 
 // warnings returns the warnings about an Application that is in sync, the most urgent first.
 func warnings(target shell.Target, s *state.State, conflicting []conflicts.Conflict) []Warning {
-	var all []Warning
+	all := portWarnings(target, s)
 	for _, w := range []*Warning{competingAutoscaler(target, s), yielded(target, s, conflicting), shared(target, s)} {
 		if w != nil {
 			all = append(all, *w)
@@ -57,6 +59,24 @@ func warnings(target shell.Target, s *state.State, conflicting []conflicts.Confl
 				Remedy:  Next{Why: "add these fields to the spec or, if they are not needed, remove them", Command: conflicts.RemoveCommand(target, child, parts)},
 			})
 		}
+	}
+	return all
+}
+
+// portWarnings warns about references to ports that the pods lack.
+func portWarnings(target shell.Target, s *state.State) (all []Warning) {
+	add := func(reason string, messages []string) {
+		for _, message := range messages {
+			all = append(all, Warning{
+				Reason: reason, Message: message + ".",
+				Remedy: Next{Why: "correct the spec, and its file", Command: target.Kubectl("edit", spec.Reference(s.App.Name))},
+			})
+		}
+	}
+	add("StaleTargetPort", s.StaleTargets())
+	if deployment, err := s.Child(appobject.Deployment); err == nil && deployment.IsManaged() {
+		unknown, _ := children.Check(s.App, deployment.Live) // the API server has accepted the live object
+		add("UnknownPortName", unknown)
 	}
 	return all
 }

@@ -10,35 +10,59 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 )
 
-// WarnOfSideEffects prints a warning for each side effect of the changes to an Application's children.
-func (p *Printer) WarnOfSideEffects(app *v1alpha1.Application, effects operatorapply.SideEffects) {
+// WarnOfSideEffects prints a warning for each side effect of the changes to an Application's children. isSupported reports
+// whether the cluster's CRD has a field of the spec.
+func (p *Printer) WarnOfSideEffects(app *v1alpha1.Application, effects operatorapply.SideEffects, isSupported func(field string) bool) {
 	var b strings.Builder
 	lead := fmt.Sprintf("Warning: Application %s in namespace %s:", app.Name, app.Namespace)
 	if effects.Overlap != nil {
 		comment(&b, "%s %s", lead, effects.Overlap.Describe(app.Name))
 	}
+	for _, warning := range effects.Warnings {
+		comment(&b, "%s %s.", lead, warning)
+	}
 	if len(effects.Renamed) > 0 {
-		var changes, pinned []string
+		var changes []string
 		for _, port := range effects.Renamed {
 			changes = append(changes, fmt.Sprintf("port %d from %q to %q", port.Port, port.OldName, port.Name))
+		}
+		comment(&b, "%s service/%s would rename %s. kube-proxy refuses connections to a renamed port for about a second.",
+			lead, app.ServiceName(), strings.Join(changes, ", and "))
+		if effects.CanKeepNames {
+			adviseOldNames(&b, app, effects.Renamed, isSupported("servicePortName"))
+		} else {
+			comment(&b, "The old name cannot stay, because each of several ports needs a name of its own.")
+		}
+	}
+	fmt.Fprint(p.Streams.ErrOut, b.String())
+}
+
+// adviseOldNames prints the fields that keep the old names of a Service's ports.
+func adviseOldNames(b *strings.Builder, app *v1alpha1.Application, renamed []operatorapply.RenamedPort, hasShortField bool) {
+	// An empty name in spec.service does not override the generated one. Only a single port can be unnamed.
+	if port := renamed[0]; port.OldName == "" && (!hasShortField || port.SpecPort < 0) {
+		comment(b, "To avoid that, leave the port unnamed, in spec.service too:")
+		comment(b, `  portName: ""`)
+		return
+	}
+	comment(b, "To avoid that, keep the old name by merging this into the spec:")
+	var pinned []string
+	ports := app.Ports()
+	for _, port := range renamed {
+		switch entry := port.SpecPort - len(ports) + len(app.Spec.AdditionalPorts); {
+		case !hasShortField || port.SpecPort < 0:
 			protocol := ""
 			if port.Protocol != corev1.ProtocolTCP {
 				protocol = ", protocol: " + string(port.Protocol)
 			}
 			pinned = append(pinned, fmt.Sprintf("{port: %d%s, name: %q}", port.Port, protocol, port.OldName))
-		}
-		comment(&b, "%s service/%s would rename %s. kube-proxy refuses connections to a renamed port for about a second.",
-			lead, app.ServiceName(), strings.Join(changes, ", and "))
-		switch {
-		case !effects.CanKeepNames:
-			comment(&b, "spec.service cannot pin the old name, because each of several ports needs a name of its own.")
-		case effects.Renamed[0].OldName == "": // an empty name in spec.service does not override the generated one
-			comment(&b, "To avoid that, leave the port unnamed, in spec.service too:")
-			comment(&b, `  portName: ""`)
+		case entry < 0:
+			comment(b, "  servicePortName: %q", port.OldName)
 		default:
-			comment(&b, "To avoid that, pin the old name by merging this into the spec:")
-			comment(&b, "  service: {spec: {ports: [%s]}}", strings.Join(pinned, ", "))
+			comment(b, "  servicePortName: %q  # in additionalPorts[%d], the entry for port %d", port.OldName, entry, ports[port.SpecPort].Port)
 		}
 	}
-	fmt.Fprint(p.Streams.ErrOut, b.String())
+	if len(pinned) > 0 {
+		comment(b, "  service: {spec: {ports: [%s]}}", strings.Join(pinned, ", "))
+	}
 }

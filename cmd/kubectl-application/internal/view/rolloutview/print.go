@@ -42,6 +42,13 @@ func (p *Progress) Print(v rollout.Verdict, pods []rollout.PodFailure) {
 	}
 }
 
+// Warn prints warnings about a release that has rolled out.
+func (p *Progress) Warn(warnings []string) {
+	for _, warning := range warnings {
+		fmt.Fprintf(p.ErrOut, "Warning: %s: %s.\n", p, printable.Text(warning))
+	}
+}
+
 // Failure prints the cause of a failed rollout, and the current pod failures.
 func (p *Progress) Failure(v rollout.Verdict, pods []rollout.PodFailure) {
 	result := "has not rolled out"
