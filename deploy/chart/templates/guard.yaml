@@ -47,44 +47,71 @@ spec:
       params.metadata.name + " --namespace " + params.metadata.namespace
     reason: Forbidden
   variables:
+  - expression: dyn(dyn(params.spec).transformMap(k, v, v != null, v))
+    name: spec
+  - expression: variables.spec.?additionalPorts.orValue([]).map(p, dyn(p.transformMap(k, v, v != null,
+      v)))
+    name: additionalPorts
   - expression: |-
-      !params.spec.?paused.orValue(false) &&
+      !variables.spec.?paused.orValue(false) &&
       oldObject.metadata.?ownerReferences.orValue([]).exists(r, r.uid == params.metadata.uid) &&
       (object.spec != oldObject.spec || object.metadata.?labels != oldObject.metadata.?labels || object.metadata.?annotations != oldObject.metadata.?annotations)
     name: belongs
   - expression: |-
       oldObject.metadata.?managedFields.orValue([])
         .filter(m, m.?manager.orValue("") == "application-operator" && m.?operation.orValue("") == "Apply" && m.?subresource.orValue("") == "")
-        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]])
+        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]].map(f, f.orValue({})))
     name: owned
   - expression: |-
       object.metadata.?managedFields.orValue([])
         .filter(m, m.?manager.orValue("") == "application-operator" && m.?operation.orValue("") == "Apply" && m.?subresource.orValue("") == "")
-        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]])
+        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]].map(f, f.orValue({})))
     name: owns
-  - expression: oldObject.spec.template.spec.containers.filter(c, c.name == params.spec.?containerName.orValue("app"))
-    name: was
-  - expression: object.spec.template.spec.containers.filter(c, c.name == params.spec.?containerName.orValue("app"))
-    name: is
+  - expression: '[variables.owned, variables.owns].map(entries, entries[?0][?0].orValue({}))'
+    name: specs
+  - expression: '[variables.owned, variables.owns].map(entries, entries[?0][?1].orValue({}))'
+    name: labels
+  - expression: variables.specs.map(s, s[?"f:template"][?"f:metadata"].orValue({}))
+    name: templates
+  - expression: variables.specs.map(s, s[?"f:template"][?"f:spec"].orValue({}))
+    name: pods
+  - expression: variables.pods.map(p, p[?"f:containers"][?'k:{"name":"' + variables.spec.?containerName.orValue("app")
+      + '"}'].orValue({}))
+    name: containers
   - expression: |-
-      variables.was.size() != 1 || variables.is.size() != 1 ? ["image"] :
-      (variables.is[0].?image != variables.was[0].?image ? ["image"] : []) +
-      (has(params.spec.imagePullPolicy) && variables.is[0].?imagePullPolicy != variables.was[0].?imagePullPolicy ? ["imagePullPolicy"] : []) +
-      (has(params.spec.command) && variables.is[0].?command != variables.was[0].?command ? ["command"] : []) +
-      (has(params.spec.args) && variables.is[0].?args != variables.was[0].?args ? ["args"] : []) +
-      (has(params.spec.envFrom) && variables.is[0].?envFrom != variables.was[0].?envFrom ? ["envFrom"] : []) +
-      (has(params.spec.resources) && variables.is[0].?resources != variables.was[0].?resources ? ["resources"] : []) +
-      (has(params.spec.livenessProbe) && variables.is[0].?livenessProbe != variables.was[0].?livenessProbe ? ["livenessProbe"] : []) +
-      (has(params.spec.readinessProbe) && variables.is[0].?readinessProbe != variables.was[0].?readinessProbe ? ["readinessProbe"] : []) +
-      (has(params.spec.startupProbe) && variables.is[0].?startupProbe != variables.was[0].?startupProbe ? ["startupProbe"] : []) +
-      (has(params.spec.port) && variables.is[0].?ports != variables.was[0].?ports &&
-        variables.is[0].?ports.orValue([]).filter(p, p.containerPort == params.spec.port) != variables.was[0].?ports.orValue([]).filter(p, p.containerPort == params.spec.port) ? ["port"] : []) +
-      (has(params.spec.env) && variables.is[0].?env != variables.was[0].?env &&
-        params.spec.env.exists(e, variables.is[0].?env.orValue([]).filter(v, v.name == e.name) != variables.was[0].?env.orValue([]).filter(v, v.name == e.name)) ? ["env"] : [])
+      variables.containers.map(c, c[?"f:ports"][?'k:{"containerPort":' + string(variables.spec.?port.orValue(0)) +
+        ',"protocol":"' + variables.spec.?protocol.orValue("TCP") + '"}'].orValue({}))
+    name: mainPorts
+  - expression: |-
+      ["image", "imagePullPolicy", "command", "args", "envFrom", "resources", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "securityContext"]
+        .filter(f, f in variables.spec && variables.containers[0][?"f:" + f] != variables.containers[1][?"f:" + f]) +
+      [["env", "name"], ["volumeMounts", "mountPath"]]
+        .filter(f, variables.spec[?f[0]].orValue([]).map(item, 'k:{"' + f[1] + '":"' + item[f[1]] + '"}')
+          .exists(k, variables.containers[0][?"f:" + f[0]][?k] != variables.containers[1][?"f:" + f[0]][?k])).map(f, f[0]) +
+      (variables.mainPorts[0][?"f:containerPort"] != variables.mainPorts[1][?"f:containerPort"] ? ["port"] :
+        variables.mainPorts[0][?"f:name"] != variables.mainPorts[1][?"f:name"] ? ["portName"] : []) +
+      (variables.additionalPorts.map(p, 'k:{"containerPort":' + string(p.port) + ',"protocol":"' + p.?protocol.orValue("TCP") + '"}')
+        .exists(k, variables.containers[0][?"f:ports"][?k] != variables.containers[1][?"f:ports"][?k]) ? ["additionalPorts"] : [])
     name: ofContainer
   - expression: |-
-      (has(params.spec.replicas) && object.spec.?replicas != oldObject.spec.?replicas && object.spec.?replicas.orValue(1) != params.spec.replicas ? ["replicas"] : []) +
-      (variables.ofContainer == ["image"] && variables.is.size() == 1 && variables.is[0].image == params.spec.image ? [] : variables.ofContainer)
+      ["serviceAccountName", "automountServiceAccountToken", "nodeSelector", "tolerations", "affinity", "topologySpreadConstraints",
+        "terminationGracePeriodSeconds", "priorityClassName"]
+        .filter(f, f in variables.spec && variables.pods[0][?"f:" + f] != variables.pods[1][?"f:" + f]) +
+      ["volumes", "initContainers", "imagePullSecrets"]
+        .filter(f, variables.spec[?f].orValue([]).map(item, 'k:{"name":"' + item.name + '"}')
+          .exists(k, variables.pods[0][?"f:" + f][?k] != variables.pods[1][?"f:" + f][?k])) +
+      [["podLabels", "f:labels"], ["podAnnotations", "f:annotations"]]
+        .filter(f, variables.spec[?f[0]].orValue({})
+          .exists(k, variables.templates[0][?f[1]][?"f:" + k] != variables.templates[1][?f[1]][?"f:" + k])).map(f, f[0]) +
+      ("podSecurityContext" in variables.spec && variables.pods[0][?"f:securityContext"] != variables.pods[1][?"f:securityContext"] ? ["podSecurityContext"] : [])
+    name: ofPod
+  - expression: |-
+      ["replicas", "strategy", "revisionHistoryLimit", "progressDeadlineSeconds", "minReadySeconds"]
+        .filter(f, f in variables.spec && variables.specs[0][?"f:" + f] != variables.specs[1][?"f:" + f]) +
+      (variables.spec.?labels.orValue({}).exists(k, variables.labels[0][?"f:" + k] != variables.labels[1][?"f:" + k] &&
+        !variables.spec.?deployment.?metadata.?labels[?k].hasValue()) ? ["labels"] : []) +
+      (variables.containers[0][?"f:name"] != variables.containers[1][?"f:name"] ? ["containerName"] : variables.ofContainer) +
+      variables.ofPod
     name: changed
 {{- end }}
 {{- if ne .Values.guard "None" }}
@@ -99,7 +126,7 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: oldObject.metadata.name == params.spec.?serviceName.orValue(params.metadata.name)
+  - expression: oldObject.metadata.name == params.spec.?serviceName.optFlatMap(n, optional.ofNonZeroValue(n)).orValue(params.metadata.name)
     name: of-this-application
   - expression: |-
       !request.userInfo.username.startsWith("system:kube-") &&
@@ -139,26 +166,52 @@ spec:
       ", and the operator restores it: create a separate Service instead"
     reason: Forbidden
   variables:
+  - expression: dyn(dyn(params.spec).transformMap(k, v, v != null, v))
+    name: spec
+  - expression: variables.spec.?additionalPorts.orValue([]).map(p, dyn(p.transformMap(k, v, v != null,
+      v)))
+    name: additionalPorts
   - expression: |-
-      !params.spec.?paused.orValue(false) &&
+      !variables.spec.?paused.orValue(false) &&
       oldObject.metadata.?ownerReferences.orValue([]).exists(r, r.uid == params.metadata.uid) &&
       (object.spec != oldObject.spec || object.metadata.?labels != oldObject.metadata.?labels || object.metadata.?annotations != oldObject.metadata.?annotations)
     name: belongs
   - expression: |-
       oldObject.metadata.?managedFields.orValue([])
         .filter(m, m.?manager.orValue("") == "application-operator" && m.?operation.orValue("") == "Apply" && m.?subresource.orValue("") == "")
-        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]])
+        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]].map(f, f.orValue({})))
     name: owned
   - expression: |-
       object.metadata.?managedFields.orValue([])
         .filter(m, m.?manager.orValue("") == "application-operator" && m.?operation.orValue("") == "Apply" && m.?subresource.orValue("") == "")
-        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]])
+        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]].map(f, f.orValue({})))
     name: owns
+  - expression: '[variables.owned, variables.owns].map(entries, entries[?0][?0].orValue({}))'
+    name: specs
+  - expression: '[variables.owned, variables.owns].map(entries, entries[?0][?1].orValue({}))'
+    name: labels
+  - expression: '[variables.owned, variables.owns].map(entries, entries[?0][?2].orValue({}))'
+    name: annotations
   - expression: |-
-      (has(params.spec.expose) && object.spec.?type != oldObject.spec.?type && object.spec.?type.orValue("") != params.spec.expose ? ["expose"] : []) +
-      (has(params.spec.port) && object.spec.?ports != oldObject.spec.?ports &&
-        !object.spec.?ports.orValue([]).exists(p, p.port == params.spec.?servicePort.orValue(params.spec.port) &&
-          oldObject.spec.?ports.orValue([]).exists(o, o.port == p.port && o.?name == p.?name && o.?targetPort == p.?targetPort)) ? ["port"] : [])
+      variables.specs.map(s, s[?"f:ports"][?'k:{"port":' + string(variables.spec.?servicePort.orValue(variables.spec.?port.orValue(0))) +
+        ',"protocol":"' + variables.spec.?protocol.orValue("TCP") + '"}'].orValue({}))
+    name: mainPorts
+  - expression: |-
+      variables.mainPorts[0][?"f:port"] != variables.mainPorts[1][?"f:port"] ? ["servicePort" in variables.spec ? "servicePort" : "port"] :
+      [["port", "f:targetPort"], ["servicePortName", "f:name"]].filter(f, variables.mainPorts[0][?f[1]] != variables.mainPorts[1][?f[1]]).map(f, f[0]) +
+      ["appProtocol", "nodePort"].filter(f, f in variables.spec && variables.mainPorts[0][?"f:" + f] != variables.mainPorts[1][?"f:" + f])
+    name: ofMainPort
+  - expression: |-
+      (variables.specs[0][?"f:type"] != variables.specs[1][?"f:type"] ? ["expose"] : []) +
+      variables.ofMainPort +
+      (variables.additionalPorts
+        .map(p, has(p.servicePort), 'k:{"port":' + string(p.servicePort) + ',"protocol":"' + p.?protocol.orValue("TCP") + '"}')
+        .exists(k, variables.specs[0][?"f:ports"][?k] != variables.specs[1][?"f:ports"][?k]) ? ["additionalPorts"] : []) +
+      (variables.spec.?labels.orValue({}).exists(k, variables.labels[0][?"f:" + k] != variables.labels[1][?"f:" + k] &&
+        !variables.spec.?serviceLabels[?k].hasValue() && !variables.spec.?service.?metadata.?labels[?k].hasValue()) ? ["labels"] : []) +
+      (variables.spec.?serviceLabels.orValue({}).exists(k, variables.labels[0][?"f:" + k] != variables.labels[1][?"f:" + k]) ? ["serviceLabels"] : []) +
+      (variables.spec.?serviceAnnotations.orValue({})
+        .exists(k, variables.annotations[0][?"f:" + k] != variables.annotations[1][?"f:" + k]) ? ["serviceAnnotations"] : [])
     name: changed
   - expression: object.spec.?selector != oldObject.spec.?selector
     name: selector

@@ -37,11 +37,16 @@ spec:
   - name: not-a-preview
     expression: '!(request.?dryRun.orValue(false) && request.?options.?fieldManager.orValue("") == "application-operator")'
   variables:
+  # The Application's spec and its additional ports, without the fields that are null and so count as absent.
+  - name: spec
+    expression: dyn(dyn(params.spec).transformMap(k, v, v != null, v))
+  - name: additionalPorts
+    expression: variables.spec.?additionalPorts.orValue([]).map(p, dyn(p.transformMap(k, v, v != null, v)))
   # Whether the guard applies. The owner reference is read from the old object, so an edit cannot escape by removing it. The
   # children of a paused Application may be edited. So may managedFields alone, as `kubectl application take` does.
   - name: belongs
     expression: |-
-      !params.spec.?paused.orValue(false) &&
+      !variables.spec.?paused.orValue(false) &&
       oldObject.metadata.?ownerReferences.orValue([]).exists(r, r.uid == params.metadata.uid) &&
       (object.spec != oldObject.spec || object.metadata.?labels != oldObject.metadata.?labels || object.metadata.?annotations != oldObject.metadata.?annotations)
   # The operator's fields before (owned) and after (owns) the edit. A client that changes or removes a field takes it from the
@@ -50,38 +55,61 @@ spec:
     expression: |-
       oldObject.metadata.?managedFields.orValue([])
         .filter(m, m.?manager.orValue("") == "application-operator" && m.?operation.orValue("") == "Apply" && m.?subresource.orValue("") == "")
-        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]])
+        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]].map(f, f.orValue({})))
   - name: owns
     expression: |-
       object.metadata.?managedFields.orValue([])
         .filter(m, m.?manager.orValue("") == "application-operator" && m.?operation.orValue("") == "Apply" && m.?subresource.orValue("") == "")
-        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]])
-  - name: was
-    expression: oldObject.spec.template.spec.containers.filter(c, c.name == params.spec.?containerName.orValue("app"))
-  - name: is
-    expression: object.spec.template.spec.containers.filter(c, c.name == params.spec.?containerName.orValue("app"))
-  # The short fields of the spec whose counterparts in the main container have changed.
+        .map(m, [dyn(m).?fieldsV1[?"f:spec"], dyn(m).?fieldsV1[?"f:metadata"][?"f:labels"], dyn(m).?fieldsV1[?"f:metadata"][?"f:annotations"]].map(f, f.orValue({})))
+  # The following variables only find the short fields that the message names: those under whose path the operator has lost a
+  # field. Each list of two holds a part of the operator's managedFields entry, before and after the edit.
+  - name: specs
+    expression: '[variables.owned, variables.owns].map(entries, entries[?0][?0].orValue({}))'
+  - name: labels
+    expression: '[variables.owned, variables.owns].map(entries, entries[?0][?1].orValue({}))'
+  - name: templates
+    expression: variables.specs.map(s, s[?"f:template"][?"f:metadata"].orValue({}))
+  - name: pods
+    expression: variables.specs.map(s, s[?"f:template"][?"f:spec"].orValue({}))
+  - name: containers
+    expression: |-
+      variables.pods.map(p, p[?"f:containers"][?'k:{"name":"' + variables.spec.?containerName.orValue("app") + '"}'].orValue({}))
+  - name: mainPorts
+    expression: |-
+      variables.containers.map(c, c[?"f:ports"][?'k:{"containerPort":' + string(variables.spec.?port.orValue(0)) +
+        ',"protocol":"' + variables.spec.?protocol.orValue("TCP") + '"}'].orValue({}))
+  # spec.deployment can add items to a keyed list and keys to a map, so only those of the short field are compared.
   - name: ofContainer
     expression: |-
-      variables.was.size() != 1 || variables.is.size() != 1 ? ["image"] :
-      (variables.is[0].?image != variables.was[0].?image ? ["image"] : []) +
-      (has(params.spec.imagePullPolicy) && variables.is[0].?imagePullPolicy != variables.was[0].?imagePullPolicy ? ["imagePullPolicy"] : []) +
-      (has(params.spec.command) && variables.is[0].?command != variables.was[0].?command ? ["command"] : []) +
-      (has(params.spec.args) && variables.is[0].?args != variables.was[0].?args ? ["args"] : []) +
-      (has(params.spec.envFrom) && variables.is[0].?envFrom != variables.was[0].?envFrom ? ["envFrom"] : []) +
-      (has(params.spec.resources) && variables.is[0].?resources != variables.was[0].?resources ? ["resources"] : []) +
-      (has(params.spec.livenessProbe) && variables.is[0].?livenessProbe != variables.was[0].?livenessProbe ? ["livenessProbe"] : []) +
-      (has(params.spec.readinessProbe) && variables.is[0].?readinessProbe != variables.was[0].?readinessProbe ? ["readinessProbe"] : []) +
-      (has(params.spec.startupProbe) && variables.is[0].?startupProbe != variables.was[0].?startupProbe ? ["startupProbe"] : []) +
-      (has(params.spec.port) && variables.is[0].?ports != variables.was[0].?ports &&
-        variables.is[0].?ports.orValue([]).filter(p, p.containerPort == params.spec.port) != variables.was[0].?ports.orValue([]).filter(p, p.containerPort == params.spec.port) ? ["port"] : []) +
-      (has(params.spec.env) && variables.is[0].?env != variables.was[0].?env &&
-        params.spec.env.exists(e, variables.is[0].?env.orValue([]).filter(v, v.name == e.name) != variables.was[0].?env.orValue([]).filter(v, v.name == e.name)) ? ["env"] : [])
-  # The fields to name in the message. They do not affect the decision, because a mutating webhook may have changed them too.
+      ["image", "imagePullPolicy", "command", "args", "envFrom", "resources", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "securityContext"]
+        .filter(f, f in variables.spec && variables.containers[0][?"f:" + f] != variables.containers[1][?"f:" + f]) +
+      [["env", "name"], ["volumeMounts", "mountPath"]]
+        .filter(f, variables.spec[?f[0]].orValue([]).map(item, 'k:{"' + f[1] + '":"' + item[f[1]] + '"}')
+          .exists(k, variables.containers[0][?"f:" + f[0]][?k] != variables.containers[1][?"f:" + f[0]][?k])).map(f, f[0]) +
+      (variables.mainPorts[0][?"f:containerPort"] != variables.mainPorts[1][?"f:containerPort"] ? ["port"] :
+        variables.mainPorts[0][?"f:name"] != variables.mainPorts[1][?"f:name"] ? ["portName"] : []) +
+      (variables.additionalPorts.map(p, 'k:{"containerPort":' + string(p.port) + ',"protocol":"' + p.?protocol.orValue("TCP") + '"}')
+        .exists(k, variables.containers[0][?"f:ports"][?k] != variables.containers[1][?"f:ports"][?k]) ? ["additionalPorts"] : [])
+  - name: ofPod
+    expression: |-
+      ["serviceAccountName", "automountServiceAccountToken", "nodeSelector", "tolerations", "affinity", "topologySpreadConstraints",
+        "terminationGracePeriodSeconds", "priorityClassName"]
+        .filter(f, f in variables.spec && variables.pods[0][?"f:" + f] != variables.pods[1][?"f:" + f]) +
+      ["volumes", "initContainers", "imagePullSecrets"]
+        .filter(f, variables.spec[?f].orValue([]).map(item, 'k:{"name":"' + item.name + '"}')
+          .exists(k, variables.pods[0][?"f:" + f][?k] != variables.pods[1][?"f:" + f][?k])) +
+      [["podLabels", "f:labels"], ["podAnnotations", "f:annotations"]]
+        .filter(f, variables.spec[?f[0]].orValue({})
+          .exists(k, variables.templates[0][?f[1]][?"f:" + k] != variables.templates[1][?f[1]][?"f:" + k])).map(f, f[0]) +
+      ("podSecurityContext" in variables.spec && variables.pods[0][?"f:securityContext"] != variables.pods[1][?"f:securityContext"] ? ["podSecurityContext"] : [])
   - name: changed
     expression: |-
-      (has(params.spec.replicas) && object.spec.?replicas != oldObject.spec.?replicas && object.spec.?replicas.orValue(1) != params.spec.replicas ? ["replicas"] : []) +
-      (variables.ofContainer == ["image"] && variables.is.size() == 1 && variables.is[0].image == params.spec.image ? [] : variables.ofContainer)
+      ["replicas", "strategy", "revisionHistoryLimit", "progressDeadlineSeconds", "minReadySeconds"]
+        .filter(f, f in variables.spec && variables.specs[0][?"f:" + f] != variables.specs[1][?"f:" + f]) +
+      (variables.spec.?labels.orValue({}).exists(k, variables.labels[0][?"f:" + k] != variables.labels[1][?"f:" + k] &&
+        !variables.spec.?deployment.?metadata.?labels[?k].hasValue()) ? ["labels"] : []) +
+      (variables.containers[0][?"f:name"] != variables.containers[1][?"f:name"] ? ["containerName"] : variables.ofContainer) +
+      variables.ofPod
   validations:
   - expression: "!variables.belongs || variables.owns == variables.owned"
     reason: Forbidden
