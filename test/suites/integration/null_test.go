@@ -8,43 +8,19 @@ import (
 	. "github.com/onsi/gomega"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
 // nullSpec is a spec whose optional fields are all null, as a Helm template renders them from missing values.
-const nullSpec = `image: registry.example/web:1
-  imagePullPolicy:
-  command:
-  args:
-  env:
-  envFrom:
-  resources:
-  livenessProbe:
-  readinessProbe:
-  startupProbe:
-  lifecycle:
-  securityContext:
-  volumeMounts:
-  volumes:
-  initContainers:
-  serviceAccountName:
-  automountServiceAccountToken:
-  imagePullSecrets:
-  podLabels:
-  podAnnotations:
-  podSecurityContext:
-  nodeSelector:
-  tolerations:
-  affinity:
-  topologySpreadConstraints:
-  terminationGracePeriodSeconds:
-  minReadySeconds:
-  port:
-  expose:
-  conflictPolicy:
-  deletionPolicy:
-  paused:
-  deployment:
-  service:`
+var nullSpec = func() string {
+	lines := []string{"image: registry.example/web:1", "conflictPolicy:", "deletionPolicy:", "paused:", "deployment:", "service:"}
+	for _, field := range desired.ShortFields(&v1alpha1.Application{}) {
+		if field.Name != "image" && field.Name != "replicas" { // a server-side apply rejects null replicas
+			lines = append(lines, field.Name+":")
+		}
+	}
+	return strings.Join(lines, "\n  ")
+}()
 
 func specManifest(spec string) string {
 	return fmt.Sprintf("apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata:\n  name: %s\nspec:\n  %s\n", web, spec)

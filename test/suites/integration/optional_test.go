@@ -9,6 +9,7 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -148,6 +149,43 @@ var _ = Describe("spec.route", func() {
 		kubectl(ctx, "delete", routeCRD)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing))
 		given(ctx, "{image: registry.example/web:1}")
+	})
+
+	It("gets spec.labels like every other child, while the pods do not, and orphaned children keep them", func(ctx SpecContext) {
+		mayBeDenied = true
+		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+		grantRoutes(ctx)
+		const all = "image: a, port: 8080, expose: ClusterIP, autoscaling: {maxReplicas: 2}, disruptionBudget: {}, " +
+			"route: {parentRefs: [{name: public}]}, deletionPolicy: Orphan"
+		// One label replaces a label of the operator, and one repeats its value.
+		const labelled = "{" + all + ", labels: {team: shop, app.kubernetes.io/name: shop, app.kubernetes.io/instance: web}, " +
+			"serviceLabels: {team: edge, app.kubernetes.io/managed-by: application-operator}}"
+		expectLabels := func(common, ofService map[string]string) {
+			GinkgoHelper()
+			for _, child := range []client.Object{
+				mustGet(ctx, deployment), mustGet(ctx, autoscaler), mustGet(ctx, get[policyv1.PodDisruptionBudget]), mustGet(ctx, route),
+			} {
+				Expect(child.GetLabels()).To(Equal(common), "%T", child)
+			}
+			Expect(mustGet(ctx, service).Labels).To(Equal(map[string]string(labels.Merge(common, ofService))))
+		}
+		given(ctx, "{"+all+"}")
+		bare := mustGet(ctx, deployment)
+		ofUser := map[string]string{"team": "shop", v1alpha1.LabelName: "shop", v1alpha1.LabelInstance: web}
+		ofService := map[string]string{"team": "edge", v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue}
+
+		given(ctx, labelled)
+		expectLabels(labels.Merge(bare.Labels, ofUser), ofService)
+		Expect(mustGet(ctx, deployment).Spec).To(Equal(bare.Spec))
+
+		By("removing the labels")
+		given(ctx, "{"+all+"}")
+		expectLabels(bare.Labels, nil)
+
+		By("deleting the Application")
+		given(ctx, labelled)
+		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
+		expectLabels(labels.Merge(v1alpha1.SelectorLabels(web), ofUser), ofService)
 	})
 
 	It("changes the route's backend port only together with the Service's port", func(ctx SpecContext) {

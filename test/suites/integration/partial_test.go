@@ -113,6 +113,11 @@ var _ = Describe("A partial object in spec.deployment or spec.service", func() {
 		Entry("fields that are reserved for the operator", "deployment: {metadata: {name: other}, spec: {selector: {matchLabels: {app: other}}}}",
 			"spec.deployment.metadata.name: the operator or Kubernetes sets it: remove it; "+
 				"spec.deployment.spec.selector: the selector is set through the Application's spec.selector: remove it"),
+		Entry("the owner label in spec.labels", "labels: {owner: shop}", "spec.labels.owner: the operator needs this label to find its objects: remove it"),
+		Entry("the owner label in spec.serviceLabels", "serviceLabels: {owner: shop}",
+			"spec.serviceLabels.owner: the operator needs this label to find its objects: remove it"),
+		Entry("a label that spec.serviceLabels also sets", "serviceLabels: {a: b}, service: {metadata: {labels: {a: c}}}",
+			"spec.service.metadata.labels.a: spec.serviceLabels sets this field as well: keep one of the two"),
 		Entry("errors in both partial objects", "deployment: {spec: {minReadySeconds: ten}}, service: {spec: {typ: NodePort}}",
 			"spec.deployment.spec.minReadySeconds: it must be a number, not a string; spec.service.spec.typ: there is no such field; did you mean type?"),
 	)

@@ -6,14 +6,16 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// The parts of a Deployment that set every copied short field, with many empty values.
+// The parts of the children that set every copied short field, with many empty values.
 const (
 	containerFields = `imagePullPolicy: Always, command: [serve], args: [""], env: [{name: A, value: ""}], envFrom: [{configMapRef: {name: a}}],
 		resources: {limits: {cpu: 0.5, memory: null}}, livenessProbe: {grpc: {port: 1}}, readinessProbe: {httpGet: {port: 80}},
@@ -24,28 +26,43 @@ const (
 			{name: disk, iscsi: {targetPortal: a, iqn: "iqn.2001-04.com.example:a", lun: 0}}],
 		initContainers: [{name: proxy, image: proxy, restartPolicy: Always, ports: [{containerPort: 1}], startupProbe: {grpc: {port: 1}},
 			env: [{name: A, value: ""}, {name: B, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}],
-		tolerations: [{operator: Exists, value: ""}], terminationGracePeriodSeconds: 0,
+		tolerations: [{operator: Exists, value: ""}], terminationGracePeriodSeconds: 0, priorityClassName: high,
 		affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: zone}}]}},
 		topologySpreadConstraints: [{topologyKey: zone, whenUnsatisfiable: ScheduleAnyway, maxSkew: 1, minDomains: null}]`
-	deploymentFields = "replicas: 0, minReadySeconds: 5"
-	podLabelValues   = `{empty: "", absent: null, app.kubernetes.io/name: shop}`
+	deploymentFields = "replicas: 0, minReadySeconds: 5, strategy: {type: Recreate}, revisionHistoryLimit: 0, progressDeadlineSeconds: 60"
+	labelValues      = `{empty: "", absent: null, app.kubernetes.io/name: shop}`
+	exposedImage     = "image: registry.example/web:1, port: 8080, expose: NodePort"
 
-	shortForm = "{image: registry.example/web:1, " + containerFields + ", " + podFields + ", " + deploymentFields +
-		", podLabels: " + podLabelValues + ", podAnnotations: {a: b}, podSecurityContext: {runAsUser: 0}}"
-	longForm = "{image: registry.example/web:1, deployment: {spec: {" + deploymentFields + ", template: {metadata: {labels: " + podLabelValues +
-		", annotations: {a: b}}, spec: {" + podFields + ", securityContext: {runAsUser: 0}, containers: [{name: app, " + containerFields + "}]}}}}}"
+	shortForm = "{" + exposedImage + ", " + containerFields + ", " + podFields + ", " + deploymentFields +
+		", podLabels: " + labelValues + ", podAnnotations: {a: b}, podSecurityContext: {runAsUser: 0}" +
+		", labels: {app.kubernetes.io/name: all}, serviceLabels: " + labelValues + ", serviceAnnotations: {a: b}}"
+	longForm = "{" + exposedImage + ", deployment: {metadata: {labels: {app.kubernetes.io/name: all}}, spec: {" + deploymentFields +
+		", template: {metadata: {labels: " + labelValues +
+		", annotations: {a: b}}, spec: {" + podFields + ", securityContext: {runAsUser: 0}, containers: [{name: app, " + containerFields + "}]}}}}" +
+		", service: {metadata: {labels: " + labelValues + ", annotations: {a: b}}}}"
+
+	// shortPorts and longPorts describe the same ports.
+	shortPorts = `{image: registry.example/web:1, expose: NodePort, port: 8080, servicePortName: web, appProtocol: http, nodePort: 30057,
+		additionalPorts: [{name: dns, port: 5353, protocol: UDP, servicePort: 53}, {port: 5353, servicePort: 53, servicePortName: tcp}, {name: metrics, port: 9090}]}`
+	longPorts = `{image: registry.example/web:1, expose: NodePort, port: 8080,
+		deployment: {spec: {template: {spec: {containers: [{name: app, ports: [
+			{name: dns, containerPort: 5353, protocol: UDP}, {containerPort: 5353}, {name: metrics, containerPort: 9090}]}]}}}},
+		service: {spec: {ports: [{name: web, port: 8080, appProtocol: http, nodePort: 30057},
+			{name: dns, port: 53, protocol: UDP, targetPort: dns}, {name: tcp, port: 53, targetPort: 5353}]}}}`
 )
 
 var _ = Describe("The short fields", func() {
 	It("are applied and owned, and are removed when they leave the spec", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 0}")
-		bare := mustGet(ctx, deployment)
+		given(ctx, "{"+exposedImage+", replicas: 0}")
+		bare, bareService := mustGet(ctx, deployment), mustGet(ctx, service)
 
 		given(ctx, shortForm)
-		fields := ownedByOperator(mustGet(ctx, deployment))
+		fields := map[*desired.Kind][]string{
+			desired.DeploymentKind: ownedByOperator(mustGet(ctx, deployment)), desired.ServiceKind: ownedByOperator(mustGet(ctx, service)),
+		}
 		for _, field := range desired.ShortFields(mustGet(ctx, application)) {
 			if field.Copied {
-				Expect(fields).To(ContainElement(beWithin(field.Path.String())), field.Name)
+				Expect(fields[field.Kind]).To(ContainElement(beWithin(field.Path.String())), field.Name)
 			}
 		}
 		template := mustGet(ctx, deployment).Spec.Template
@@ -53,14 +70,70 @@ var _ = Describe("The short fields", func() {
 		Expect(template.Spec.AutomountServiceAccountToken).To(HaveValue(BeFalse()))
 		Expect(template.Spec.TerminationGracePeriodSeconds).To(HaveValue(BeZero()))
 		Expect(template.Spec.SecurityContext.RunAsUser).To(HaveValue(BeZero()))
+		Expect(mustGet(ctx, deployment).Spec).To(And(HaveField("RevisionHistoryLimit", HaveValue(BeZero())),
+			HaveField("Strategy", Equal(appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}))))
+		Expect(mustGet(ctx, deployment).Labels).To(HaveKeyWithValue(v1alpha1.LabelName, "all"))
+		Expect(mustGet(ctx, service).Labels).To(And(HaveKeyWithValue("empty", ""), HaveKeyWithValue(v1alpha1.LabelName, "shop"), Not(HaveKey("absent"))))
 		expectQuietRestart(ctx)
 
-		given(ctx, "{image: registry.example/web:1, replicas: 0}")
+		given(ctx, "{"+exposedImage+", replicas: 0}")
+		Expect(mustGet(ctx, deployment).Labels).To(Equal(bare.Labels))
+		Expect(mustGet(ctx, service)).To(And(HaveField("Labels", bareService.Labels), HaveField("Annotations", bareService.Annotations)))
 		Expect(mustGet(ctx, deployment).Spec).To(BeComparableTo(bare.Spec))
 		Expect(ownedByOperator(mustGet(ctx, deployment))).To(Equal(ownedByOperator(bare)))
 	})
 
-	It("move to spec.deployment and back without a request to the Deployment", func(ctx SpecContext) {
+	It("apply and remove ports, and move them to the partial objects and back without changing a value", func(ctx SpecContext) {
+		given(ctx, "{"+exposedImage+"}")
+		bare := mustGet(ctx, deployment)
+
+		given(ctx, shortPorts)
+		before, ports := mustGet(ctx, deployment), mustGet(ctx, service).Spec.Ports
+		Expect(podSpec(ctx).Containers[0].Ports).To(Equal([]corev1.ContainerPort{
+			{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP}, {Name: "dns", ContainerPort: 5353, Protocol: corev1.ProtocolUDP},
+			{ContainerPort: 5353, Protocol: corev1.ProtocolTCP}, {Name: "metrics", ContainerPort: 9090, Protocol: corev1.ProtocolTCP},
+		}))
+		Expect(ports).To(Equal([]corev1.ServicePort{
+			{Name: "web", Port: 8080, Protocol: corev1.ProtocolTCP, TargetPort: intstr.FromString("app"), AppProtocol: new("http"), NodePort: 30057},
+			{Name: "dns", Port: 53, Protocol: corev1.ProtocolUDP, TargetPort: intstr.FromString("dns"), NodePort: ports[1].NodePort},
+			{Name: "tcp", Port: 53, Protocol: corev1.ProtocolTCP, TargetPort: intstr.FromInt32(5353), NodePort: ports[2].NodePort},
+		}))
+		expectQuietRestart(ctx)
+
+		for _, spec := range []string{longPorts, shortPorts} {
+			given(ctx, spec)
+			Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
+			Expect(mustGet(ctx, service).Spec.Ports).To(Equal(ports))
+		}
+
+		given(ctx, "{"+exposedImage+", targetPortsByNumber: true}")
+		Expect(mustGet(ctx, deployment).Spec).To(Equal(bare.Spec))
+		Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(
+			And(HaveField("Name", "app"), HaveField("TargetPort", intstr.FromInt32(8080)), HaveField("AppProtocol", BeNil()))))
+		expectNoFailures()
+	})
+
+	It("switch the strategy of a live Deployment without changing its pods", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1}")
+		before := mustGet(ctx, deployment).Spec.Template
+		for _, step := range []struct {
+			strategy string
+			want     appsv1.DeploymentStrategyType
+		}{
+			{"{type: Recreate}", appsv1.RecreateDeploymentStrategyType},
+			{"{rollingUpdate: {maxUnavailable: 0}}", appsv1.RollingUpdateDeploymentStrategyType},
+			{"{type: Recreate}", appsv1.RecreateDeploymentStrategyType},
+			{"{type: RollingUpdate}", appsv1.RollingUpdateDeploymentStrategyType},
+			{"{type: Recreate}", appsv1.RecreateDeploymentStrategyType},
+			{"{}", appsv1.RollingUpdateDeploymentStrategyType},
+		} {
+			given(ctx, "{image: registry.example/web:1, strategy: "+step.strategy+"}")
+			Expect(mustGet(ctx, deployment).Spec).To(And(HaveField("Strategy.Type", step.want), HaveField("Template", before)), step.strategy)
+		}
+		expectNoFailures()
+	})
+
+	It("move to the partial objects and back without a request to a child", func(ctx SpecContext) {
 		given(ctx, shortForm)
 		waitForQuiet()
 		before, mark := mustGet(ctx, deployment), auditMark()
@@ -71,7 +144,7 @@ var _ = Describe("The short fields", func() {
 		eventuallySynced(ctx)
 		waitForQuiet()
 
-		Expect(env.OperatorRequests(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace),
+		Expect(env.OperatorRequests(mark, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services")), cluster.InNamespace(namespace),
 			cluster.Except(cluster.WithVerb("list", "watch")))).To(BeEmpty(), "not even a read or a dry run")
 		Expect(mustGet(ctx, deployment)).To(Equal(before))
 	})
