@@ -5,3 +5,4 @@ resources:
 - web.yaml
 - catalog.yaml
 - checkout.yaml
+- orders.yaml

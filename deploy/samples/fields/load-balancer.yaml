@@ -6,9 +6,8 @@ spec:
   port: 8080
   servicePort: 80
   expose: LoadBalancer
+  serviceAnnotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
   service:
-    metadata:
-      annotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
     spec:
       externalTrafficPolicy: Local
       loadBalancerSourceRanges: [192.0.2.0/24]

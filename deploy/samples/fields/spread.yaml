@@ -9,6 +9,4 @@ spec:
     whenUnsatisfiable: ScheduleAnyway
     maxSkew: 1
     labelSelector: {matchLabels: {app: spread}}
-  deployment:
-    spec:
-      strategy: {type: Recreate}
+  strategy: {type: Recreate}

@@ -1,4 +1,4 @@
-# Lists the fields of an Application that hold images, the replica count, pod labels and the names of other objects.
+# Lists the fields of an Application that hold images, the replica count, labels and the names of other objects.
 # kustomize knows such fields only for built-in kinds. Copy this file beside your kustomization.yaml, and add:
 #   configurations: [kustomize.yaml]
 images:
@@ -6,12 +6,14 @@ images:
 - {kind: Application, path: spec/image}
 - {kind: Application, path: spec/volumes/image/reference}
 - {kind: Application, path: spec/deployment/spec/template/spec/volumes/image/reference}
-# These three create a field, so they name the group: Argo CD also has a kind called Application.
+# These create a field, so they name the group: Argo CD also has a kind called Application.
 replicas:
 - {group: application.mycompany.io, kind: Application, path: spec/replicas, create: true}
 templateLabels: # for labels with includeTemplates
+- {group: application.mycompany.io, kind: Application, path: spec/labels, create: true}
 - {group: application.mycompany.io, kind: Application, path: spec/podLabels, create: true}
 commonLabels: # for labels with includeSelectors; an Application's selector is immutable, and stays as it is
+- {group: application.mycompany.io, kind: Application, path: spec/labels, create: true}
 - {group: application.mycompany.io, kind: Application, path: spec/podLabels, create: true}
 nameReference:
 - kind: ConfigMap
@@ -60,6 +62,7 @@ nameReference:
   group: scheduling.k8s.io
   version: v1
   fieldSpecs:
+  - {kind: Application, path: spec/priorityClassName}
   - {kind: Application, path: spec/deployment/spec/template/spec/priorityClassName}
 - kind: Application
   group: application.mycompany.io

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
 // A YAML block that follows a link to a sample must equal the sample file.
@@ -60,5 +61,34 @@ func TestSamplesUseANonRootImage(t *testing.T) {
 	})
 	if err != nil || count < 8 {
 		t.Errorf("%d samples, %v", count, err)
+	}
+}
+
+// kustomize must rewrite a name in a short field wherever it rewrites it in spec.deployment.
+func TestKustomizeConfigurationCoversShortFields(t *testing.T) {
+	content, err := os.ReadFile(filepath.Join(root, "deploy/samples/gitops/kustomize.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	count := 0
+	for _, field := range desired.ShortFields(&v1alpha1.Application{}) {
+		if !field.Copied {
+			continue
+		}
+		long := []string{"spec", strings.ToLower(field.Kind.Kind)}
+		for _, element := range field.Path {
+			if element.FieldName != nil { // kustomize's paths do not select list items
+				long = append(long, *element.FieldName)
+			}
+		}
+		for _, match := range regexp.MustCompile("path: "+strings.Join(long, "/")+`((?:/\w+)*)}`).FindAllStringSubmatch(string(content), -1) {
+			count++
+			if short := "spec/" + field.Name + match[1]; !strings.Contains(string(content), "path: "+short+"}") {
+				t.Errorf("the configuration lacks %s", short)
+			}
+		}
+	}
+	if count == 0 {
+		t.Error("no path of the configuration belongs to a short field")
 	}
 }

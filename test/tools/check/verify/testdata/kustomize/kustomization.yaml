@@ -8,4 +8,4 @@ replicas: [{name: short, count: 4}]
 labels:
 - {pairs: {team: shop}, includeTemplates: true}
 - {pairs: {tier: front}, includeSelectors: true}
-- {pairs: {not: on-pods}}
+- {pairs: {not: on-pods}, fields: [{group: application.mycompany.io, kind: Application, path: spec/labels, create: true}]}

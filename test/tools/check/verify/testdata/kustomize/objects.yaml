@@ -51,6 +51,8 @@ spec:
   image: registry.example/web:1
   serviceAccountName: web
   imagePullSecrets: [{name: keys}]
+  priorityClassName: shop
+  labels: {own: label}
   podLabels: {own: label}
   initContainers:
   - name: first
@@ -64,7 +66,7 @@ spec:
   - {name: both, projected: {sources: [{configMap: {name: settings}}, {secret: {name: keys}}]}}
   - {name: files, image: {reference: "registry.example/web:1"}}
 ---
-# Argo CD's kind of the same name must get neither replicas nor podLabels.
+# Argo CD's kind of the same name must get neither replicas nor labels in its spec.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: short}
