@@ -65,6 +65,18 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 		r.get(ctx, "web", deployment)
 		Expect(deployment.Spec.MinReadySeconds).To(BeEquivalentTo(5))
 	},
+	"Failing fast": func(ctx context.Context, r recipeResult) {
+		deployment := &appsv1.Deployment{}
+		r.get(ctx, "web", deployment)
+		Expect(deployment.Spec.ProgressDeadlineSeconds).To(HaveValue(BeEquivalentTo(120)))
+	},
+	"A second port": func(ctx context.Context, r recipeResult) {
+		service := &corev1.Service{}
+		r.get(ctx, "web", service)
+		Expect(r.pod.Containers[0].Ports).To(ContainElement(And(HaveField("Name", "metrics"), HaveField("ContainerPort", BeEquivalentTo(9090)))))
+		Expect(service.Spec.Ports).To(HaveExactElements(HaveField("Port", BeEquivalentTo(8080)),
+			And(HaveField("Port", BeEquivalentTo(9090)), HaveField("TargetPort.StrVal", "metrics"))))
+	},
 	"A ServiceAccount": func(_ context.Context, r recipeResult) {
 		Expect(r.pod.ServiceAccountName).To(Equal("web"))
 		Expect(r.pod.Volumes).To(BeEmpty(), "admission should not have mounted a token")

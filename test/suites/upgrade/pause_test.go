@@ -20,11 +20,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// latestRelease is the release that the upgrade page goes back to.
-const latestRelease release = "571a6ade"
-
-// newerFields has a value for each field of the spec that latestRelease lacks. Some are false or zero, because the
-// upgrade page's command must find those as well.
+// newerFields has a value for each field of the spec that 571a6ade lacks. Some are false or zero, because the upgrade
+// page's command must find those as well.
 const newerFields = `
 serviceAccountName: default
 automountServiceAccountToken: false
@@ -43,30 +40,59 @@ affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{t
 topologySpreadConstraints: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}]
 terminationGracePeriodSeconds: 0
 minReadySeconds: 1
+priorityClassName: system-cluster-critical
+strategy: {type: Recreate}
+revisionHistoryLimit: 0
+progressDeadlineSeconds: 900
+labels: {team: shop}
+protocol: UDP
+servicePortName: ""
+appProtocol: http
+nodePort: 30080
+additionalPorts: [{name: metrics, port: 9090, servicePort: 9090}]
+targetPortsByNumber: true
+serviceLabels: {team: shop}
+serviceAnnotations: {team: shop}
 `
 
-var _ = Describe("A downgrade to an operator that ignores newer fields", func() {
-	It("restarts no pod and loses no value if it follows the upgrade page", func(ctx SpecContext) {
+// needService lists the newer fields that need spec.port or spec.expose.
+var needService = []string{
+	"protocol", "servicePortName", "appProtocol", "nodePort", "additionalPorts", "targetPortsByNumber", "serviceLabels", "serviceAnnotations",
+}
+
+var _ = DescribeTable("A downgrade to an operator that ignores newer fields restarts no pod and loses no value if it follows the upgrade page:",
+	func(ctx SpecContext, target release) {
 		start(ctx, harness.Options{Controllers: true})
 		t := newTerminal(ctx, nil)
-		pause, resume := documentedCommands("Going back to an older release"), documentedCommands("Resuming after a downgrade")
-		olderCRD := crdIn(latestRelease.manifests())
+		pause, resume := documentedPause(target), documentedCommands("Resuming after a downgrade")[0]
+		olderCRD := crdIn(target.manifests())
 		currentCRD := crdIn(filepath.Join(repository, "deploy", "crd", v1alpha1.GroupName+"_"+v1alpha1.Resource+".yaml"))
 
 		By("creating an Application for each newer field")
 		var values specFields
 		Expect(yaml.Unmarshal([]byte(newerFields), &values)).To(Succeed())
-		Expect(slices.Collect(maps.Keys(values))).To(ConsistOf(slices.DeleteFunc(specFieldsOf(currentCRD), func(field string) bool {
-			return slices.Contains(specFieldsOf(olderCRD), field)
-		})), "add each new field of the spec to newerFields, and to the command on the upgrade page")
 		specs := map[string]specFields{}
-		for field, value := range values {
-			specs[strings.ToLower(field)] = specFields{field: value}
+		for _, field := range specFieldsOf(currentCRD) {
+			if slices.Contains(specFieldsOf(olderCRD), field) {
+				continue
+			}
+			Expect(values).To(HaveKey(field), "add each new field of the spec to newerFields, and to the command on the upgrade page")
+			spec := specFields{field: values[field]}
+			switch {
+			case slices.Contains(needService, field):
+				spec["port"], spec["expose"] = encode(8080), encode(v1alpha1.ExposeNodePort)
+			case field == "volumeMounts":
+				spec["deployment"] = []byte(`{"spec": {"template": {"spec": {"volumes": ` + string(values["volumes"]) + `}}}}`)
+			}
+			specs[strings.ToLower(field)] = spec
 		}
-		specs["volumemounts"]["deployment"] = []byte(`{"spec": {"template": {"spec": {"volumes": ` + string(values["volumes"]) + `}}}}`)
 		affected := slices.Collect(maps.Keys(specs))
 		specs["unaffected"] = specFields{}
-		specs["already-paused"] = specFields{"volumes": values["volumes"]}
+		if slices.Contains(specFieldsOf(olderCRD), "volumes") {
+			specs["unaffected"]["volumes"] = values["volumes"]
+		}
+		prioritized := specs["priorityclassname"]
+		specs["already-paused"] = prioritized
 		applyManifestsOfUsers := func() {
 			for name, spec := range specs {
 				Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, name, spec.withImage("registry.example/web:1")))).To(Succeed())
@@ -83,7 +109,7 @@ var _ = Describe("A downgrade to an operator that ignores newer fields", func() 
 		Expect(pausedApplications(ctx)).To(ConsistOf(append(affected, "already-paused")))
 
 		By("running the older operator, which replaces the pods of an Application that was not paused")
-		Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, "forgotten", specs["volumes"].withImage("registry.example/web:1")))).To(Succeed())
+		Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, "forgotten", prioritized.withImage("registry.example/web:1")))).To(Succeed())
 		forgotten := client.ObjectKey{Namespace: t.namespace, Name: "forgotten"}
 		Eventually(snapshot).WithContext(ctx).Should(HaveKeyWithValue(forgotten, Satisfy((*workload).isReady)))
 		Expect(env.StopOperator()).To(Succeed())
@@ -98,7 +124,7 @@ var _ = Describe("A downgrade to an operator that ignores newer fields", func() 
 		Expect(env.StartOperator(ctx)).To(Succeed())
 		eventuallyAll(ctx, "the older operator should ignore the newer fields", func(w *workload) bool {
 			if w.app.Name == forgotten.Name {
-				return len(w.deployment.Spec.Template.Spec.Volumes) == 0
+				return w.deployment.Spec.Template.Spec.PriorityClassName == ""
 			}
 			return !w.app.Spec.Paused || w.condition(v1alpha1.ConditionSynced).Status == metav1.ConditionFalse
 		})
@@ -112,8 +138,8 @@ var _ = Describe("A downgrade to an operator that ignores newer fields", func() 
 		Expect(env.StopOperator()).To(Succeed())
 		if older == "" {
 			useCRD(ctx, t.namespace, currentCRD)
-			Expect(read(ctx, t.namespace, "volumes")).To(HaveField("Spec.Volumes", BeEmpty()), "the older CRD should have erased the value")
-			t.expect(ctx, command{script: "grep -q emptyDir applications.yaml"})
+			Expect(read(ctx, t.namespace, "priorityclassname")).To(HaveField("Spec.PriorityClassName", BeEmpty()), "the older CRD should have erased the value")
+			t.expect(ctx, command{script: "grep -q system-cluster-critical applications.yaml"})
 			applyManifestsOfUsers()
 		}
 		Expect(env.UseReleaseBuild(ctx, true)).To(Succeed())
@@ -132,17 +158,34 @@ var _ = Describe("A downgrade to an operator that ignores newer fields", func() 
 			Expect(after[key].app.Spec).To(Equal(was.app.Spec), key.Name)
 			Expect(after[key].app.Labels).To(BeEmpty(), key.Name)
 		}
-	})
-})
+	},
+	Entry("to 8ca0c967", release("8ca0c967")),
+	Entry("to 571a6ade", release("571a6ade")),
+)
 
-// documentedCommands returns the first shell block of a section of the upgrade page.
-func documentedCommands(title string) string {
+// documentedCommands returns the shell blocks of a section of the upgrade page.
+func documentedCommands(title string) (blocks []string) {
 	GinkgoHelper()
 	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "upgrade.md"))
 	Expect(err).NotTo(HaveOccurred())
-	match := regexp.MustCompile("(?s)# " + title + "\n.*?```sh\n(.*?)```").FindSubmatch(page)
-	Expect(match).NotTo(BeNil(), title)
-	return string(match[1])
+	_, section, _ := strings.Cut(string(page), "\n## "+title+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
+		blocks = append(blocks, match[1])
+	}
+	Expect(blocks).NotTo(BeEmpty(), title)
+	return blocks
+}
+
+// documentedPause returns the commands that pause the Applications before a downgrade to a release.
+func documentedPause(target release) string {
+	GinkgoHelper()
+	blocks := documentedCommands("Going back to an older release")
+	Expect(blocks).To(HaveLen(3), "the fields that 8ca0c967 lacks, those that 571a6ade also lacks, and the loop")
+	if target == "8ca0c967" {
+		return blocks[0] + blocks[2]
+	}
+	return strings.Join(blocks, "")
 }
 
 // crdIn returns the CRD among the manifests of a file.
@@ -168,10 +211,10 @@ func useCRD(ctx context.Context, namespace string, crd *apiextensionsv1.CustomRe
 	changeVersions(ctx, func([]apiextensionsv1.CustomResourceDefinitionVersion) []apiextensionsv1.CustomResourceDefinitionVersion {
 		return crd.Spec.Versions
 	})
-	probe := applicationOf(namespace, "probe", specFields{"minReadySeconds": encode(1)}.withImage("registry.example/web:1"))
+	probe := applicationOf(namespace, "probe", specFields{"revisionHistoryLimit": encode(1)}.withImage("registry.example/web:1"))
 	Eventually(func(ctx context.Context) bool {
 		return env.ApplyYAML(ctx, "gitops", namespace, probe, client.DryRunAll) == nil
-	}).WithContext(ctx).Should(Equal(slices.Contains(specFieldsOf(crd), "minReadySeconds")))
+	}).WithContext(ctx).Should(Equal(slices.Contains(specFieldsOf(crd), "revisionHistoryLimit")))
 }
 
 // pausedApplications returns the names of the paused Applications.
