@@ -127,7 +127,7 @@ var _ = Describe("The import command", func() {
 			ContainSubstring("deployment/web gets the labels app.kubernetes.io/instance=web, app=web, owner=application-operator."),
 			ContainSubstring("Adopting service/web changes nothing in its spec.")))
 		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"),
-			ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
+			ContainSubstring("\n    port: 8080\n"), ContainSubstring("\n    servicePort: 80\n"),
 			ContainSubstring("protocol: TCP"), ContainSubstring("Helm tracks Deployment web")))
 		for _, absent := range []string{"terminationMessagePath", "progressDeadlineSeconds", "clusterIP", "defaultMode", "last-applied", "revision"} {
 			Expect(shown.stdout).NotTo(ContainSubstring(absent))
@@ -228,6 +228,15 @@ var _ = Describe("The import command", func() {
 			HaveField("Annotations", And(HaveKeyWithValue("cattle.io/timestamp", "friday"),
 				HaveKeyWithValue("vso.secrets.hashicorp.com/restartedAt", "friday"))),
 			HaveField("Spec.Containers", ContainElement(HaveField("Env", ContainElement(corev1.EnvVar{Name: "STAKATER_DB_SECRET", Value: "friday"}))))))
+	})
+
+	It("lets the Service of kubectl create follow a new port in the printed file", func(ctx SpecContext) {
+		mustKubectl(ctx, "create", "deployment", "web", "--image=a:1", "--port=3000")
+		mustKubectl(ctx, "create", "service", "clusterip", "web", "--tcp=3000:3000")
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		mustKubectl(ctx, "apply", "--filename="+writeFile(strings.Replace(file, " port: 3000\n", " port: 4000\n", 1)))
+		Eventually(ctx, theService).Should(HaveField("Spec.Ports", ConsistOf(HaveField("TargetPort.IntVal", BeEquivalentTo(4000)))))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
 	It("omits the defaults of a headless Service without ports", func(ctx SpecContext) {
@@ -505,7 +514,7 @@ $`
 	It("converts a file without access to a cluster", func(ctx SpecContext) {
 		r := kubectl(ctx, shop, "application", "import", "--filename=-", "--kubeconfig=/dev/null")
 		Expect(r.code).To(BeZero(), r.stderr)
-		Expect(r.stderr).To(BeEmpty())
+		Expect(r.stderr).To(ContainSubstring("If Deployment web is already running"))
 		checked := kubectl(ctx, r.stdout, "apply", "--server-side", "--dry-run=server", "--filename=-", "--namespace="+namespace)
 		Expect(checked.code).To(BeZero(), checked.stderr)
 	})

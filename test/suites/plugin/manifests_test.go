@@ -2,42 +2,46 @@ package plugin
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apitypes "k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
-// workloadSpecs holds the live specs of a Deployment and of the Service with the same name, if there is one.
+// workloadSpecs holds the live specs of the Deployments and the Services, by name.
 type workloadSpecs struct {
-	deployment appsv1.DeploymentSpec
-	service    corev1.ServiceSpec
+	deployments map[string]appsv1.DeploymentSpec
+	services    map[string]corev1.ServiceSpec
 }
 
-func listWorkloadSpecs(ctx context.Context) map[string]workloadSpecs {
+func listWorkloadSpecs(ctx context.Context) workloadSpecs {
 	GinkgoHelper()
 	deployments, services := &appsv1.DeploymentList{}, &corev1.ServiceList{}
 	Expect(env.Client.List(ctx, deployments, client.InNamespace(namespace))).To(Succeed())
 	Expect(env.Client.List(ctx, services, client.InNamespace(namespace))).To(Succeed())
-	all := map[string]workloadSpecs{}
+	all := workloadSpecs{map[string]appsv1.DeploymentSpec{}, map[string]corev1.ServiceSpec{}}
 	for _, deployment := range deployments.Items {
-		all[deployment.Name] = workloadSpecs{deployment: deployment.Spec}
+		all.deployments[deployment.Name] = deployment.Spec
 	}
 	for _, service := range services.Items {
-		if p, found := all[service.Name]; found {
-			p.service = service.Spec
-			all[service.Name] = p
-		}
+		all.services[service.Name] = service.Spec
 	}
 	return all
 }
@@ -67,52 +71,125 @@ func countApplies(mark cluster.Mark) map[string]int {
 	return counts
 }
 
-var _ = Describe("Importing typical manifests", withControllers, func() {
-	It("adopts each workload unchanged with one apply, and rolls out once for a new image", func(ctx SpecContext) {
-		// The unit tests of import cover all manifests. This subset differs most in run-time behaviour.
-		chosen := []string{"blog", "database", "edge", "mesh", "node-agent", "queue", "two-ports", "worker"}
-		all := manifests.All()
-		var texts []string
-		for _, name := range chosen {
-			Expect(all).To(HaveKey(name))
-			texts = append(texts, all[name])
+// portShift is added to each port of the main containers.
+const portShift = 100
+
+// nextRelease edits an imported file as its user would. It sets a new image and, if there is a Service, new numbers for the
+// ports of the main container. It changes a targetPort only if a comment asks for that. It returns the new file, and the number
+// on which each of the affected Service ports must then have endpoints, by SERVICE/PORTNAME.
+func nextRelease(file string, before workloadSpecs) (edited string, endpoints map[string]int32) {
+	GinkgoHelper()
+	app := &v1alpha1.Application{}
+	Expect(yaml.Unmarshal([]byte(file), app)).To(Succeed())
+	file = strings.Replace(file, "\n  image: "+app.Spec.Image+"\n", "\n  image: registry.example/next:1\n", 1)
+	if app.Spec.Expose == "" {
+		return file, nil
+	}
+	containers := before.deployments[app.Name].Template.Spec.Containers
+	main := containers[slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() })]
+	endpoints = map[string]int32{}
+	for _, port := range main.Ports {
+		old, next := strconv.Itoa(int(port.ContainerPort)), port.ContainerPort+portShift
+		// The fields are spec.port, the port of an entry in spec.additionalPorts, and a containerPort in spec.deployment.
+		fields := `  port|  - port|    port|[ -]+containerPort`
+		if strings.Contains(file, "repeats the container port "+old+" ") {
+			fields += `| +targetPort`
 		}
-		r := kubectl(ctx, strings.Join(texts, "\n---\n"), "apply", "--filename=-", "--namespace="+namespace)
-		Expect(r.code).To(BeZero(), r.stderr)
+		file = regexp.MustCompile(`(?m)^(`+fields+`): `+old+`$`).ReplaceAllString(file, fmt.Sprintf("$1: %d", next))
+		for _, exposed := range before.services[app.ServiceName()].Ports {
+			if target := exposed.TargetPort.String(); exposed.Protocol == port.Protocol && (target == old || target == port.Name) {
+				endpoints[app.ServiceName()+"/"+exposed.Name] = next
+			}
+		}
+	}
+	return file, endpoints
+}
+
+// readyEndpoints returns the number on which each Service port has ready endpoints, by SERVICE/PORTNAME. It is the highest one,
+// if there are several.
+func readyEndpoints(ctx context.Context) map[string]int32 {
+	GinkgoHelper()
+	list, numbers := &discoveryv1.EndpointSliceList{}, map[string]int32{}
+	Expect(env.Client.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
+	for _, slice := range list.Items {
+		if !slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return *e.Conditions.Ready }) {
+			continue
+		}
+		for _, port := range slice.Ports {
+			key := slice.Labels[discoveryv1.LabelServiceName] + "/" + *port.Name
+			numbers[key] = max(numbers[key], *port.Port)
+		}
+	}
+	return numbers
+}
+
+// bindPendingPods assigns a node to the pods that the scheduler cannot place, because the test cluster lacks their volumes, node
+// labels or host ports.
+func bindPendingPods(ctx context.Context) {
+	GinkgoHelper()
+	pods, nodes := &corev1.PodList{}, &corev1.NodeList{}
+	Expect(env.Client.List(ctx, pods, client.InNamespace(namespace), client.MatchingFields{"spec.nodeName": ""})).To(Succeed())
+	Expect(env.Client.List(ctx, nodes)).To(Succeed())
+	for _, pod := range pods.Items {
+		binding := &corev1.Binding{Target: corev1.ObjectReference{Name: nodes.Items[0].Name}}
+		_ = env.Client.SubResource("binding").Create(ctx, &pod, binding) // the scheduler may have been faster
+	}
+}
+
+var _ = Describe("Importing typical manifests", withControllers, func() {
+	It("adopts each workload unchanged with one apply, and rolls out once for a new image and new ports", func(ctx SpecContext) {
+		all := manifests.All()
+		text := strings.Join(slices.Collect(maps.Values(all)), "\n---\n")
+		for _, match := range regexp.MustCompile(`serviceAccountName: ([a-z-]+)`).FindAllStringSubmatch(text, -1) {
+			account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: match[1]}}
+			Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, account))).To(Succeed())
+		}
+		mustKubectl(ctx, "apply", "--filename="+writeFile(text))
 		before := listWorkloadSpecs(ctx)
-		Expect(before).To(HaveLen(len(chosen)))
+		Expect(before.deployments).To(HaveLen(len(all)))
 		rolling := 0
-		for _, p := range before {
-			if !p.deployment.Paused {
+		for _, deployment := range before.deployments {
+			if !deployment.Paused {
 				rolling++
 			}
 		}
 		Eventually(ctx, replicaSets).Should(HaveLen(rolling))
 		sets := replicaSets(ctx)
 		running := podUIDs(ctx)
+		bindPendingPods(ctx)
 		mark, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
 
-		r = plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=1m")
+		r := plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=1m")
 		Expect(r.code).To(BeZero(), r.stderr)
-		Expect(r.stderr).To(ContainSubstring("(8 adopted, 0 pending"))
-		awaitAllSynced(ctx, len(before))
+		Expect(r.stderr).To(And(ContainSubstring("(%d adopted, 0 pending", len(all)), Not(ContainSubstring("Not adopted"))))
+		awaitAllSynced(ctx, len(all))
 		Expect(listWorkloadSpecs(ctx)).To(Equal(before), "no value has changed")
 		Expect(replicaSets(ctx)).To(ConsistOf(sets))
 		Expect(podUIDs(ctx)).To(ContainElements(running), "the adoption must not replace pods")
-		for name := range before {
+		for name := range before.deployments {
 			Expect(countApplies(mark)).To(HaveKeyWithValue(name, 1))
 		}
 
-		By("changing the image")
-		for name := range before {
-			app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-			Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
+		By("changing the image and the ports")
+		files, want := strings.Split(r.stdout, "\n---\n"), map[string]int32{}
+		for n := range files {
+			var endpoints map[string]int32
+			files[n], endpoints = nextRelease(files[n]+"\n", before)
+			maps.Copy(want, endpoints)
 		}
+		Expect(len(want)).To(BeNumerically(">", len(all)))
+		mustKubectl(ctx, "apply", "--filename="+writeFile(strings.Join(files, "---\n")))
+		Eventually(ctx, func(ctx context.Context) map[string]int32 {
+			bindPendingPods(ctx)
+			missing, ready := maps.Clone(want), readyEndpoints(ctx)
+			maps.DeleteFunc(missing, func(port string, number int32) bool { return ready[port] == number })
+			return missing
+		}).Should(BeEmpty(), "these ports of the Services lack endpoints on their new numbers")
 		Eventually(ctx, replicaSets).Should(HaveLen(2 * rolling))
-		awaitAllSynced(ctx, len(before))
+		awaitAllSynced(ctx, len(all))
 		Expect(replicaSets(ctx)).To(HaveLen(2*rolling), "each Deployment must roll out exactly once")
-		for name := range before {
+		for name := range before.deployments {
 			Expect(countApplies(mark)).To(HaveKeyWithValue(name, 2))
 		}
 	})

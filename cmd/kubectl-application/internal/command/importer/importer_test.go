@@ -51,13 +51,47 @@ func TestLongFormMovesTheNotesOnComputedValuesToStandardError(t *testing.T) {
   metadata: {labels: {a: b}, annotations: {checksum/config: f}}, spec: {serviceAccountName: web, containers: [{name: app, image: a}]}}}}`
 	const note = "The annotation checksum/config of the pods"
 	stdout, stderr, err := run(t, input, "--filename=-")
-	if want := regexp.MustCompile(`\n  # ` + note + `.*\n(  # .*\n)*  podAnnotations:\n`); err != nil || stderr != "" ||
+	if want := regexp.MustCompile(`\n  # ` + note + `.*\n(  # .*\n)*  podAnnotations:\n`); err != nil || strings.Contains(stderr, note) ||
 		!want.MatchString(stdout) || !strings.Contains(stdout, "\n  serviceAccountName: web\n") {
 		t.Errorf("short form: %v\n%s%s", err, stdout, stderr)
 	}
 	stdout, stderr, err = run(t, input, "--filename=-", "--long-form")
 	if err != nil || strings.Contains(stdout, note) || !strings.Contains(stderr, note) || !strings.Contains(stdout, "\n          serviceAccountName: web\n") {
 		t.Errorf("long form: %v\n%s%s", err, stdout, stderr)
+	}
+}
+
+func TestGeneralAdviceIsPrintedOnceOnStandardError(t *testing.T) {
+	const workload = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: %[1]s}, spec: {selector: {matchLabels: {a: %[1]s}}, template: {
+  metadata: {labels: {a: %[1]s}}, spec: {initContainers: [{name: migrate, image: %[2]s}], containers: [{name: app, image: a}]}}}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: %[1]s}}
+---
+`
+	stdout, stderr, err := run(t, fmt.Sprintf(workload, "web", "a")+fmt.Sprintf(workload, "api", "b"), "--filename=-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, advice := range []string{"Skipped: 2 objects", "get these labels", "With deletionPolicy Orphan", "is already running"} {
+		if strings.Count(stderr, advice) != 1 || strings.Count(stderr, "\n") != 4 {
+			t.Errorf("want four lines, and %q once:\n%s", advice, stderr)
+		}
+	}
+	if strings.Count(stdout, "#") != 1 || !strings.Contains(stdout, "  name: web\nspec:\n  # Container migrate has the same image") {
+		t.Errorf("want one comment, about the init container of web:\n%s", stdout)
+	}
+}
+
+func TestLabelsAreSharedOnlyIfTheAutoscalerHasThem(t *testing.T) {
+	stdout, _, err := run(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {team: a, tier: b}}, spec: {
+  selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}
+---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web, labels: {team: a}},
+  spec: {maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}`, "--filename=-")
+	for _, want := range []string{"\n  labels:\n    team: a\n  autoscaling:\n", "\n      labels:\n        tier: b\n"} {
+		if err != nil || !strings.Contains(stdout, want) {
+			t.Errorf("want %q: %v\n%s", want, err, stdout)
+		}
 	}
 }
 

@@ -3,11 +3,13 @@ package importer
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -29,17 +31,22 @@ func (o *options) sources(ctx context.Context, c *kube.Client, args []string) ([
 
 func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.Source, error) {
 	manifests := &importing.Manifests{}
+	var skipped []manifest.Object
 	for _, file := range o.input.Names() {
 		objects, err := o.input.Objects(file, o.factory.In)
 		if err != nil {
 			return nil, err
 		}
 		for _, object := range objects {
-			if err := o.add(manifests, object); err != nil {
+			if err := o.checkObject(object); err != nil {
 				return nil, err
+			}
+			if !manifests.Add(object.Unstructured) {
+				skipped = append(skipped, object)
 			}
 		}
 	}
+	o.printOtherKinds(skipped)
 	sources := manifests.Sources(o.autoscalers(ctx, c))
 	if len(sources) == 0 {
 		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.input.Names(), ", "))
@@ -54,8 +61,23 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 	return sources, nil
 }
 
-// add checks one object of a file, and adds it to the manifests.
-func (o *options) add(manifests *importing.Manifests, object manifest.Object) error {
+// printOtherKinds prints one line about all objects whose kind cannot be imported.
+func (o *options) printOtherKinds(objects []manifest.Object) {
+	kinds := map[string]bool{}
+	for _, object := range objects {
+		kinds[printable.Text(object.GetKind())] = true
+	}
+	switch {
+	case len(objects) == 1:
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", objects[0])
+	case len(objects) > 1:
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %d objects that cannot be part of an Application (%s). Keep their manifests.\n",
+			len(objects), strings.Join(slices.Sorted(maps.Keys(kinds)), ", "))
+	}
+}
+
+// checkObject checks one object of a file, and puts it into the chosen namespace.
+func (o *options) checkObject(object manifest.Object) error {
 	misplaced := object.EnforceNamespace(o.factory.ChosenNamespace())
 	if object.DuplicateKey != nil {
 		oneLine := strings.Join(strings.Fields(object.DuplicateKey.Error()), " ")
@@ -67,9 +89,6 @@ func (o *options) add(manifests *importing.Manifests, object manifest.Object) er
 	case kind != deployment && kind.Kind == deployment.Kind && slices.Contains([]string{"apps", "extensions"}, kind.Group):
 		return fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector",
 			object.Origin, object)
-	}
-	if !manifests.Add(object.Unstructured) {
-		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
 	}
 	return nil
 }

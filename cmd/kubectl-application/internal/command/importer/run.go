@@ -73,7 +73,10 @@ func (o *options) run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	b.printNewLabels()
+	b.printNewLabels(dryRuns)
+	for _, line := range planner.Advice(b.importPlans()) {
+		b.printLine(line)
+	}
 	if o.adopt {
 		if err := b.adoptAll(ctx); err != nil {
 			return err
@@ -157,24 +160,28 @@ func (b *batch) matching(condition func(*plan) bool) []*plan {
 	return slices.DeleteFunc(slices.Clone(b.plans), func(p *plan) bool { return !condition(p) })
 }
 
-// printNewLabels names the labels that the operator adds, once for all Deployments. The details of a single Deployment have them.
-func (b *batch) printNewLabels() {
+// printNewLabels names the labels that the operator adds, once for all Deployments. The dry run of a single Deployment shows them.
+func (b *batch) printNewLabels(dryRuns bool) {
 	var keys []string
 	for _, p := range b.matching(func(p *plan) bool { return p.Err == nil }) {
 		keys = append(keys, p.NewLabels...)
 	}
-	if slices.Sort(keys); b.brief && len(keys) > 0 {
+	if slices.Sort(keys); (b.brief || !dryRuns) && len(keys) > 0 {
 		b.printLine("The adopted objects get these labels, if they lack them: " + strings.Join(slices.Compact(keys), ", ") + ".")
 	}
 }
 
-// printNotAdopted lists the objects that no Application replaces.
-func (b *batch) printNotAdopted() {
+func (b *batch) importPlans() []*importing.Plan {
 	plans := make([]*importing.Plan, 0, len(b.plans))
 	for _, p := range b.plans {
 		plans = append(plans, p.Plan)
 	}
-	for n, object := range importing.NotAdopted(plans, b.all) {
+	return plans
+}
+
+// printNotAdopted lists the objects that no Application replaces.
+func (b *batch) printNotAdopted() {
+	for n, object := range importing.NotAdopted(b.importPlans(), b.all) {
 		if n == 0 {
 			b.printLine("Not adopted, keep their manifests:")
 		}

@@ -59,7 +59,7 @@ func (c *converter) computedNotes(app *v1alpha1.Application) []Note {
 				}
 				k := found[noun+" "+key]
 				if k == nil {
-					k = &computedKey{noun: noun, key: key, field: fieldOf(app, place.object.GetKind(), path)}
+					k = &computedKey{noun: noun, key: key, field: fieldOf(app, place.object.GetKind(), append(path.Copy(), fieldpath.FieldNameElement(key)))}
 					found[noun+" "+key] = k
 				}
 				k.holders, k.onPods = append(k.holders, place.holder), k.onPods || len(place.metadata) > 1

@@ -39,7 +39,9 @@ type converter struct {
 	unsupported sets.Set[string]
 	// deployment and service are the objects that the Application must reproduce. service may be nil.
 	deployment, service *unstructured.Unstructured
-	notes               []Note
+	// others are the further children, such as an autoscaler.
+	others []*unstructured.Unstructured
+	notes  []Note
 }
 
 func (c *converter) note(field, format string, args ...any) {
@@ -48,11 +50,13 @@ func (c *converter) note(field, format string, args ...any) {
 
 // FromChildren returns the Application that reproduces a Deployment and a Service, which may be nil. Types has the
 // schemas of both. The Application uses only the fields of the given CRD, or of the plugin's own if that is nil. It
-// leaves out a Service that an older CRD cannot express.
+// leaves out a Service that an older CRD cannot express. others are the objects that the caller will add as further
+// children: spec.labels gets only labels that they have too.
 func FromChildren(
 	form Form, schema *crd.Schema, types apimanagedfields.TypeConverter, deployment, service *unstructured.Unstructured,
+	others ...*unstructured.Unstructured,
 ) (*Result, error) {
-	whole := &converter{form: form, types: types, schema: schema, unsupported: sets.New[string]()}
+	whole := &converter{form: form, types: types, schema: schema, others: others, unsupported: sets.New[string]()}
 	result, err := whole.fromChildren(deployment, service)
 	if !errors.Is(err, errNoApplication) || !whole.isForOlderCRD() {
 		return result, err
@@ -60,7 +64,7 @@ func FromChildren(
 	if _, err := FromChildren(LongForm, nil, types, deployment, service); err != nil {
 		return nil, err // the CRD is not the cause
 	}
-	alone := &converter{form: form, types: types, schema: schema, unsupported: sets.New[string]()}
+	alone := &converter{form: form, types: types, schema: schema, others: others, unsupported: sets.New[string]()}
 	if result, err = alone.fromChildren(deployment, nil); err != nil {
 		return nil, fmt.Errorf("%w Deployment %s, because %s: upgrade the operator first",
 			errNoApplication, deployment.GetName(), OlderCRD(sets.List(alone.unsupported)))
@@ -88,12 +92,17 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 			return nil, err
 		}
 	}
+	if c.form == ShortForm {
+		c.normalizeDefaults()
+	}
 	app, err := c.convert()
 	if err != nil {
 		return nil, err
 	}
 	if c.form == ShortForm {
-		app = c.shorten(app)
+		app = c.shorten(c.shareLabels(app))
+		c.noteRepeatedPorts(app)
+		c.noteRepeatedImage(app)
 	}
 	return &Result{App: app, Notes: c.notes, Computed: c.computedNotes(app)}, nil
 }
@@ -111,9 +120,14 @@ func (c *converter) convert() (*v1alpha1.Application, error) {
 	}
 	var failure error
 	for _, selector := range selectors {
+		selector(base)
+		if c.form == ShortForm && c.has("additionalPorts") {
+			if app, err := c.withAllPorts(base); err == nil {
+				return app, nil
+			}
+		}
 		for _, port := range c.ports(base.ContainerName()) {
 			app := base.DeepCopy()
-			selector(app)
 			port(app)
 			// The last failure is the one to report: that form has the fewest short fields.
 			if failure = c.finish(app); failure == nil {
@@ -144,12 +158,15 @@ func (c *converter) complete(app *v1alpha1.Application) error {
 	if err != nil {
 		return err
 	}
-	for _, ordered := range []bool{false, true} {
-		if app.Spec.Deployment, err = c.remainder(c.deployment, deployment, ordered); err != nil {
+	for _, ordered := range []struct{ deployment, service bool }{{false, false}, {true, false}, {false, true}, {true, true}} {
+		if c.form == LongForm && ordered.deployment != ordered.service {
+			continue // its document does not change between releases
+		}
+		if app.Spec.Deployment, err = c.remainder(c.deployment, deployment, ordered.deployment); err != nil {
 			return err
 		}
 		if c.service != nil {
-			if app.Spec.Service, err = c.remainder(c.service, desired.Service(app), ordered); err != nil {
+			if app.Spec.Service, err = c.remainder(c.service, desired.Service(app), ordered.service); err != nil {
 				return err
 			}
 		}

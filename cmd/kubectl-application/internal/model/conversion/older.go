@@ -57,9 +57,12 @@ func (c *converter) dropUnsupported(app *v1alpha1.Application) error {
 	return err
 }
 
+// has reports whether the schema has a field of the spec.
+func (c *converter) has(field string) bool { return c.schema == nil || c.schema.Has(field) }
+
 // isForOlderCRD reports whether the schema lacks one of the short fields of this release.
 func (c *converter) isForOlderCRD() bool {
-	return c.schema != nil && slices.ContainsFunc(specFields(), func(field string) bool { return !c.schema.Has(field) })
+	return slices.ContainsFunc(specFields(), func(field string) bool { return !c.has(field) })
 }
 
 // validate checks an Application against an older CRD, whose rules may be stricter. Any other CRD is left to the API

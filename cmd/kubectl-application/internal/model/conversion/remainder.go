@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
@@ -25,7 +26,7 @@ import (
 var errOrder = errors.New("the entries of a list would be in another order")
 
 // remainder returns the fields of target that the generated child lacks, as a partial object. If ordered is set, it
-// also names every item of the lists that the generated child fills only partly, which fixes their order.
+// also names every item of the lists that may be in another order, which fixes their order.
 func (c *converter) remainder(target *unstructured.Unstructured, generated any, ordered bool) (*runtime.RawExtension, error) {
 	built, err := c.applied(generated)
 	if err != nil {
@@ -45,7 +46,7 @@ func (c *converter) remainder(target *unstructured.Unstructured, generated any, 
 			return
 		}
 		want, got := ownership.ValueAt(target.Object, path), ownership.ValueAt(built.Object, path)
-		if !reflect.DeepEqual(want, got) || ordered && ownership.IsKey(path) && isMixed(target, built, path[:len(path)-2]) {
+		if !reflect.DeepEqual(want, got) || ordered && ownership.IsKey(path) && mayBeReordered(target, built, path[:len(path)-2]) {
 			missing.Insert(path.Copy())
 		}
 	})
@@ -97,11 +98,12 @@ func isIdentity(path fieldpath.Path) bool {
 	return false
 }
 
-// isMixed reports whether some entries of a list are in the generated child, and others are not.
-func isMixed(target, built *unstructured.Unstructured, list fieldpath.Path) bool {
+// mayBeReordered reports whether some entries of a list are in the generated child and others are not, or the list has several
+// ports of a Service, which are generated in the container's order.
+func mayBeReordered(target, built *unstructured.Unstructured, list fieldpath.Path) bool {
 	all, _ := ownership.ValueAt(target.Object, list).([]any)
 	some, _ := ownership.ValueAt(built.Object, list).([]any)
-	return len(some) > 0 && len(some) < len(all)
+	return len(some) > 0 && len(some) < len(all) || len(some) > 1 && target.GetKind() == desired.ServiceKind.Kind
 }
 
 // applied returns an apply configuration in the form in which the operator sends it.

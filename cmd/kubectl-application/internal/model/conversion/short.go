@@ -104,6 +104,21 @@ func (c *converter) mainContainer() (map[string]any, error) {
 	return all[0], nil
 }
 
+// containers returns the init containers and the containers of the pods.
+func (c *converter) containers() []map[string]any {
+	pod := objectAt(c.deployment, "spec", "template", "spec")
+	return slices.Concat(items(pod["initContainers"]), items(pod["containers"]))
+}
+
+// noteRepeatedImage adds a note for each other container that runs spec.image, because a release would leave it behind.
+func (c *converter) noteRepeatedImage(app *v1alpha1.Application) {
+	for _, container := range c.containers() {
+		if container["name"] != app.ContainerName() && container["image"] == app.Spec.Image {
+			c.note("image", "Container %v has the same image, but does not follow this field. Change both together.", container["name"])
+		}
+	}
+}
+
 // isServed reports whether the Service's first port targets a port of the container.
 func (c *converter) isServed(container map[string]any) bool {
 	ports := c.servicePorts()
@@ -153,26 +168,21 @@ func (c *converter) selectors() ([]choice, error) {
 	return []choice{func(*v1alpha1.Application) {}, func(app *v1alpha1.Application) { app.Spec.Selector = selector }}, nil
 }
 
-// ports returns the choices for spec.port, in the order of the Service's ports. The last choice leaves all ports to the
-// partial objects.
+// ports returns the choices for a spec without additionalPorts: each candidate for spec.port, in the order of the Service's
+// ports. The last choice leaves all ports to the partial objects.
 func (c *converter) ports(containerName string) []choice {
 	var choices []choice
-	for _, container := range itemsAt(c.deployment, "spec", "template", "spec", "containers") {
-		if container["name"] != containerName {
-			continue
-		}
-		ports := items(container["ports"])
-		for _, servicePort := range c.servicePorts() {
-			for _, port := range ports {
-				if targetsPort(servicePort, port) {
-					choices = append(choices, portChoice(port, servicePort))
-				}
-			}
-		}
+	ports := c.portsOf(containerName)
+	for _, servicePort := range c.servicePorts() {
 		for _, port := range ports {
-			if c.service == nil && isTCP(port) {
-				choices = append(choices, portChoice(port, nil))
+			if targetsPort(servicePort, port) {
+				choices = append(choices, portChoice(port, servicePort))
 			}
+		}
+	}
+	for _, port := range ports {
+		if c.service == nil && isTCP(port) {
+			choices = append(choices, portChoice(port, nil))
 		}
 	}
 	return append(choices, func(*v1alpha1.Application) {})

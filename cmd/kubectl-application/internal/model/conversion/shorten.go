@@ -2,9 +2,11 @@ package conversion
 
 import (
 	"errors"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -30,6 +32,10 @@ var longFormFields = []string{
 	"args", "command", "env", "envFrom", "image", "imagePullPolicy", "livenessProbe", "readinessProbe", "replicas", "resources", "startupProbe",
 }
 
+// recentFields got their short fields after the others. Specs in the short form have them in spec.deployment too, so there they say
+// nothing about the form.
+var recentFields = []string{"priorityClassName", "progressDeadlineSeconds", "revisionHistoryLimit", "strategy"}
+
 // Uses reports whether Applications of this form use a copied short field.
 func (f Form) Uses(field string) bool {
 	return f == ShortForm || slices.Contains(longFormFields, field)
@@ -38,26 +44,46 @@ func (f Form) Uses(field string) bool {
 // FormOf returns the form of an existing Application, given in both representations. It is LongForm if spec.deployment has
 // fields that only the short form would move, and the spec uses none of these short fields.
 func FormOf(application *unstructured.Unstructured, app *v1alpha1.Application) Form {
-	form, content := ShortForm, partialDeployment(app)
+	form, content := ShortForm, contentOf(app.Spec.Deployment)
 	for _, field := range desired.ShortFields(app) {
 		switch {
-		case !field.Copied || LongForm.Uses(field.Name):
+		case !field.Copied || field.Kind != desired.DeploymentKind || LongForm.Uses(field.Name):
 		case ownership.ValueAt(application.Object, fieldpath.MakePathOrDie("spec", field.Name)) != nil:
 			return ShortForm
-		case ownership.ValueAt(content, field.Path) != nil:
+		case ownership.ValueAt(content, field.Path) != nil && !slices.Contains(recentFields, field.Name):
 			form = LongForm
 		}
 	}
 	return form
 }
 
-// shorten moves whole fields from spec.deployment to their short fields. A field stays if the CRD would reject or drop
-// a part of it, or if the operator would build another Deployment.
+// shareLabels moves the labels that all children have to spec.labels.
+func (c *converter) shareLabels(app *v1alpha1.Application) *v1alpha1.Application {
+	labels := (&unstructured.Unstructured{Object: contentOf(app.Spec.Deployment)}).GetLabels()
+	for _, child := range append(slices.Clone(c.others), c.service) {
+		if child == nil {
+			continue
+		}
+		theirs := child.GetLabels()
+		maps.DeleteFunc(labels, func(key, value string) bool { other, exists := theirs[key]; return !exists || other != value })
+	}
+	if len(labels) == 0 || !c.has("labels") {
+		return app
+	}
+	shared := app.DeepCopy()
+	shared.Spec.Labels = labels
+	if c.rebuild(shared) != nil {
+		return app
+	}
+	return shared
+}
+
+// shorten moves whole fields from the partial objects to their short fields. A field stays if the CRD would reject or drop
+// a part of it, or if the operator would build another child.
 func (c *converter) shorten(app *v1alpha1.Application) *v1alpha1.Application {
-	content := partialDeployment(app)
+	long := partialsOf(app)
 	movable := slices.DeleteFunc(desired.ShortFields(app), func(field desired.ShortField) bool {
-		return !field.Copied || field.Kind != desired.DeploymentKind || slices.Contains(longFormFields, field.Name) ||
-			ownership.ValueAt(content, field.Path) == nil || c.schema != nil && !c.schema.Has(field.Name)
+		return !field.Copied || slices.Contains(longFormFields, field.Name) || long.valueOf(field) == nil || !c.has(field.Name)
 	})
 	if len(movable) == 0 {
 		return app
@@ -79,15 +105,15 @@ func (c *converter) shorten(app *v1alpha1.Application) *v1alpha1.Application {
 
 var errPartlyMoved = errors.New("the short field cannot hold the whole value")
 
-// move returns a copy of the Application with fields of spec.deployment in their short form.
+// move returns a copy of the Application with fields of the partial objects in their short form.
 func (c *converter) move(app *v1alpha1.Application, fields ...desired.ShortField) (*v1alpha1.Application, error) {
 	object, err := specOnly(app)
 	if err != nil {
 		return nil, err
 	}
-	content := partialDeployment(app)
+	long := partialsOf(app)
 	for _, field := range fields {
-		if err := unstructured.SetNestedField(object.Object, ownership.ValueAt(content, field.Path), "spec", field.Name); err != nil {
+		if err := unstructured.SetNestedField(object.Object, long.valueOf(field), "spec", field.Name); err != nil {
 			return nil, err
 		}
 	}
@@ -97,18 +123,26 @@ func (c *converter) move(app *v1alpha1.Application, fields ...desired.ShortField
 	}
 	moved := app.DeepCopy()
 	moved.Spec = decoded.Spec
-	moved.Spec.Deployment, moved.Spec.Service = nil, nil
-	if err := c.complete(moved); err != nil {
+	if err := c.rebuild(moved); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(addProtocols(moved.Spec.Deployment), addProtocols(moved.Spec.Service)); err != nil {
-		return nil, err
-	}
-	content = partialDeployment(moved)
-	if slices.ContainsFunc(fields, func(field desired.ShortField) bool { return ownership.ValueAt(content, field.Path) != nil }) {
+	long = partialsOf(moved)
+	if slices.ContainsFunc(fields, func(field desired.ShortField) bool { return long.valueOf(field) != nil }) {
 		return nil, errPartlyMoved
 	}
-	return moved, c.accepts(moved)
+	return moved, nil
+}
+
+// rebuild replaces the partial objects after a change of the short fields, and checks the result.
+func (c *converter) rebuild(app *v1alpha1.Application) error {
+	app.Spec.Deployment, app.Spec.Service = nil, nil
+	if err := c.complete(app); err != nil {
+		return err
+	}
+	if err := errors.Join(addProtocols(app.Spec.Deployment), addProtocols(app.Spec.Service)); err != nil {
+		return err
+	}
+	return c.accepts(app)
 }
 
 // accepts checks an Application against the CRD, whose rules for a short field are stricter than those for spec.deployment.
@@ -125,9 +159,21 @@ func (c *converter) accepts(app *v1alpha1.Application) error {
 	return c.schema.Validate(object)
 }
 
-func partialDeployment(app *v1alpha1.Application) (content map[string]any) {
-	if app.Spec.Deployment != nil {
-		_ = utiljson.Unmarshal(app.Spec.Deployment.Raw, &content) // it is valid JSON
+// partials holds the content of an Application's partial objects.
+type partials map[*desired.Kind]map[string]any
+
+func partialsOf(app *v1alpha1.Application) partials {
+	return partials{desired.DeploymentKind: contentOf(app.Spec.Deployment), desired.ServiceKind: contentOf(app.Spec.Service)}
+}
+
+// valueOf returns the value that a partial object has at the path of a short field, or nil.
+func (p partials) valueOf(field desired.ShortField) any {
+	return ownership.ValueAt(p[field.Kind], field.Path)
+}
+
+func contentOf(object *runtime.RawExtension) (content map[string]any) {
+	if object != nil {
+		_ = utiljson.Unmarshal(object.Raw, &content) // it is valid JSON
 	}
 	return content
 }

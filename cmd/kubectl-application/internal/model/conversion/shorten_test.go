@@ -5,11 +5,10 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
@@ -17,7 +16,8 @@ import (
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
-// inBothForms converts a manifest, and checks that the printed Applications have the same children.
+// inBothForms converts a manifest, and checks that the printed Applications have the same children, apart from
+// the defaults that the short form omits.
 func inBothForms(t *testing.T, schema *crd.Schema, text string) (short, long *v1alpha1.Application) {
 	t.Helper()
 	convert := func(form Form) (*v1alpha1.Application, []map[string]any) {
@@ -31,6 +31,12 @@ func inBothForms(t *testing.T, schema *crd.Schema, text string) (short, long *v1
 		if err != nil {
 			t.Fatal(err)
 		}
+		c := &converter{deployment: configs[0]}
+		if len(configs) > 1 {
+			c.service = configs[1]
+		}
+		c.normalizeDefaults()
+		withoutProtocol(append(c.servicePorts(), c.portsOf(app.ContainerName())...))
 		var objects []map[string]any
 		for _, config := range configs {
 			objects = append(objects, config.Object)
@@ -45,10 +51,10 @@ func inBothForms(t *testing.T, schema *crd.Schema, text string) (short, long *v1
 	return short, long
 }
 
-// inLongForm returns the short fields whose value is in spec.deployment. It omits resources, whose claims always are.
+// inLongForm returns the short fields whose value is in a partial object. It omits resources, whose claims always are.
 func inLongForm(app *v1alpha1.Application) (names []string) {
 	for _, field := range desired.ShortFields(app) {
-		if field.Copied && field.Name != "resources" && ownership.ValueAt(partialDeployment(app), field.Path) != nil {
+		if field.Copied && field.Name != "resources" && partialsOf(app).valueOf(field) != nil {
 			names = append(names, field.Name)
 		}
 	}
@@ -56,30 +62,60 @@ func inLongForm(app *v1alpha1.Application) (names []string) {
 }
 
 func TestSampleManifestsUseEveryShortField(t *testing.T) {
-	var fitShort, fitLong int
-	template := fieldpath.MakePathOrDie("spec", "template")
 	for name, text := range manifests.All() {
 		t.Run(name, func(t *testing.T) {
-			short, long := inBothForms(t, manifest.Schema(), text)
+			short, _ := inBothForms(t, manifest.Schema(), text)
 			if left := inLongForm(short); len(left) > 0 {
-				t.Errorf("spec.deployment still has %v", left)
+				t.Errorf("the partial objects still have %v", left)
 			}
-			if ownership.ValueAt(partialDeployment(short), template) == nil {
-				fitShort++
+			document, err := (&Result{App: short}).YAML()
+			if err != nil {
+				t.Fatal(err)
 			}
-			if ownership.ValueAt(partialDeployment(long), template) == nil {
-				fitLong++
-			}
-			if name == "worker" || name == "release" {
-				document, err := (&Result{App: short}).YAML()
-				if err != nil {
-					t.Fatal(err)
-				}
-				golden.Check(t, name+".short.yaml", string(document))
-			}
+			golden.Check(t, name+".short.yaml", string(document))
 		})
 	}
-	t.Logf("of %d Deployments, %d need no pod template in the short form, and %d in the long form", len(manifests.All()), fitShort, fitLong)
+}
+
+func TestLabelsHoldsOnlyTheLabelsOfAllChildren(t *testing.T) {
+	deployment, service := parse(t, withPorts("{name: app, containerPort: 80}", "", "ports: [{name: app, port: 80, targetPort: app}]"))
+	deployment.SetLabels(map[string]string{"team": "a", "tier": "web", "empty": ""})
+	service.SetLabels(map[string]string{"team": "a", "tier": "edge"})
+	for name, tc := range map[string]struct {
+		service *unstructured.Unstructured
+		others  []*unstructured.Unstructured
+		want    string
+	}{
+		"a Deployment alone": {want: "labels: {team: a, tier: web, empty: ''}"},
+		"with a Service":     {service: service, want: "labels: {team: a}, serviceLabels: {tier: edge}, deployment: {metadata: {labels: {tier: web, empty: ''}}}"},
+		"with a child that has no labels": {
+			service: service, others: []*unstructured.Unstructured{{}},
+			want: "serviceLabels: {team: a, tier: edge}, deployment: {metadata: {labels: {team: a, tier: web, empty: ''}}}",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			result, err := FromChildren(ShortForm, manifest.Schema(), types, deployment, tc.service, tc.others...)
+			if err != nil {
+				t.Fatal(err)
+			}
+			expectSpec(t, result.App, "port: 80, "+tc.want)
+		})
+	}
+}
+
+func TestRestatedDefaultsNeedNoPartialObject(t *testing.T) {
+	for fields, want := range map[string]string{
+		"restartPolicy: Always, dnsPolicy: ClusterFirst, schedulerName: default-scheduler": "",
+		"restartPolicy: Always, dnsPolicy: Default":                                        "deployment: {spec: {template: {spec: {dnsPolicy: Default}}}}",
+	} {
+		deployment, service := parse(t, strings.NewReplacer("containers:", fields+", containers:", "image: a", "image: a, terminationMessagePolicy: File").Replace(
+			withPorts("{name: app, containerPort: 80}", "", "sessionAffinity: None, ports: [{name: app, port: 80, targetPort: app}]")))
+		result, err := FromChildren(ShortForm, nil, types, deployment, service)
+		if err != nil {
+			t.Fatal(err)
+		}
+		expectSpec(t, result.App, "port: 80, "+want)
+	}
 }
 
 func TestFieldThatTheCRDWouldNotStoreStaysInTheLongForm(t *testing.T) {

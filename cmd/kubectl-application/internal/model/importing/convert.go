@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -17,31 +18,39 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// orphanNote explains the deletionPolicy. Without it, "git revert" or "helm rollback" would delete the adopted objects.
+// orphanNote is the long form's comment in place of orphanAdvice.
 const orphanNote = "The Deployment and the Service are kept if this Application is deleted, for example when its commit is reverted. " +
 	"Argo CD must prune in the background for that. Remove this line once you no longer need to go back."
 
 // convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit. A nil
 // schema is the plugin's own.
 func (s *Source) convert(ctx context.Context, create defaults.Create, schema *crd.Schema, form conversion.Form) (*conversion.Result, error) {
-	result, err := conversion.FromChildren(form, schema, appobject.TypesOf(appobject.Deployment),
-		s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
+	deployment, service := s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create)
+	attempt := func(others ...*unstructured.Unstructured) (*conversion.Result, error) {
+		result, err := conversion.FromChildren(form, schema, appobject.TypesOf(appobject.Deployment), deployment, service, others...)
+		if err != nil {
+			return nil, err
+		}
+		return result, s.addOptional(result, schema)
+	}
+	result, err := attempt()
+	if err == nil && len(s.joined) > 0 && len(result.App.Spec.Labels) > 0 { // the optional children, now known, may lack some labels
+		result, err = attempt(s.joined...)
+	}
 	if err != nil {
 		return nil, err
 	}
 	if result.App.Spec.Expose == "" {
 		s.service, s.excluded = nil, s.service
 	}
-	if err := s.addOptional(result, schema); err != nil {
-		return nil, err
-	}
 	s.included = append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...)
 	result.App.Namespace = s.deployment.GetNamespace()
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
-	result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})
+	if form == conversion.LongForm {
+		result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})
+	}
 	if s.isScaled && result.App.Spec.Autoscaling == nil {
 		result.Notes = append(result.Notes, conversion.Note{Text: "The spec has no replicas, because an autoscaler controls the replica count."})
 	}
@@ -83,9 +92,8 @@ func (s *Source) trackerNotes() []conversion.Note {
 	return notes
 }
 
-// labelNotes returns notes that list the labels which the operator adds, for an import without a dry run.
-func (s *Source) labelNotes(app *v1alpha1.Application) []conversion.Note {
-	var notes []conversion.Note
+// newLabels returns the labels that the operator adds, for an import without a dry run: as notes, and their keys.
+func (s *Source) newLabels(app *v1alpha1.Application) (notes []conversion.Note, keys []string) {
 	for n, object := range []*unstructured.Unstructured{s.deployment, s.service} {
 		intent, err := children.DesiredIntent(app, children.Objects[n])
 		if err != nil || intent == nil { // the conversion has validated the spec
@@ -93,9 +101,10 @@ func (s *Source) labelNotes(app *v1alpha1.Application) []conversion.Note {
 		}
 		if added := addedLabels(object, intent.Object()); len(added) > 0 {
 			notes = append(notes, conversion.Note{Text: fmt.Sprintf("The %s gets the labels %s.", object.GetKind(), formatLabels(added))})
+			keys = slices.AppendSeq(keys, maps.Keys(added))
 		}
 	}
-	return notes
+	return notes, keys
 }
 
 // addedLabels returns the labels that the object after has, and whose keys the object before lacks.
@@ -108,13 +117,12 @@ func addedLabels(before, after *unstructured.Unstructured) labels.Set {
 // formatLabels separates labels by a comma and a space, so that a YAML comment can wrap between them.
 func formatLabels(set labels.Set) string { return strings.ReplaceAll(set.String(), ",", ", ") }
 
-// fileNotes returns a warning against replacing the manifest of a live Deployment. It is always needed, because a file
+// fileNotes returns the long form's warning against replacing the manifest of a live Deployment. It is always needed, because a file
 // does not show which tool applies it.
 func (s *Source) fileNotes() []conversion.Note {
-	target := shell.Target{Namespace: s.deployment.GetNamespace()}
 	return []conversion.Note{
 		{Text: fmt.Sprintf("If Deployment %s is already running, do not replace its manifest with this one: Flux, Argo CD or Helm would delete it, "+
 			"and the operator would create a new one. Adopt it first, and follow the printed steps:", s.Name)},
-		{Text: target.Kubectl("application", "import", s.Reference(), "--adopt")},
+		{Text: s.adoptCommand()},
 	}
 }

@@ -121,17 +121,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 	if !pl.Adopt {
 		result.Notes = append(result.Notes, p.trackerNotes()...)
 	}
-	if pl.Form == conversion.LongForm { // its document does not change between releases
-		p.Notes = result.Computed
-	} else {
-		result.Notes = append(result.Notes, result.Computed...)
-	}
-	if p.Client == nil {
-		result.Notes = append(result.Notes, p.labelNotes(result.App)...)
-	}
-	if pl.FromFiles && !pl.Adopt {
-		result.Notes = append(result.Notes, p.fileNotes()...)
-	}
+	pl.addAdvice(p, result)
 	if p.Document, err = result.YAML(); err != nil || p.Client == nil {
 		return err
 	}

@@ -16,6 +16,9 @@ spec:
       port: http
   securityContext: {}
   serviceAccountName: default
+  labels:
+    app.kubernetes.io/instance: rel
+    app.kubernetes.io/name: api
   podLabels:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/version: 1.2.3
@@ -24,6 +27,7 @@ spec:
     checksum/config: abc
     prometheus.io/scrape: "true"
   podSecurityContext: {}
+  revisionHistoryLimit: 3
   port: 80
   portName: http
   expose: ClusterIP
@@ -36,14 +40,5 @@ spec:
       annotations:
         checksum/config: abc
       labels:
-        app.kubernetes.io/instance: rel
-        app.kubernetes.io/name: api
         app.kubernetes.io/version: 1.2.3
         helm.sh/chart: api-1.2.3
-    spec:
-      revisionHistoryLimit: 3
-  service:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: rel
-        app.kubernetes.io/name: api

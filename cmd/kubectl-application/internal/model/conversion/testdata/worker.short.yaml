@@ -67,13 +67,13 @@ spec:
         - ready
   automountServiceAccountToken: false
   terminationGracePeriodSeconds: 0
+  progressDeadlineSeconds: 600
   replicas: 0
   selector:
     matchLabels:
       run: worker
   deployment:
     spec:
-      progressDeadlineSeconds: 600
       template:
         spec:
           containers:
@@ -93,4 +93,3 @@ spec:
             - a.local
             - b.local
             ip: 127.0.0.1
-          restartPolicy: Always

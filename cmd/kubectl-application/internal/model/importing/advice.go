@@ -1,0 +1,54 @@
+package importing
+
+import (
+	"fmt"
+	"slices"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// orphanAdvice explains the deletionPolicy. Without it, "git revert" or "helm rollback" would delete the adopted objects.
+const orphanAdvice = "With deletionPolicy Orphan, the objects are kept if their Application is deleted, for example when its commit is reverted. " +
+	"Argo CD must prune in the background for that. Remove the field once you no longer need to go back."
+
+// Advice returns the lines that apply to all new Applications alike, and are therefore not comments in each of them. The long
+// form has those comments, because its document does not change between releases.
+func (pl *Planner) Advice(plans []*Plan) []string {
+	converted := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Exists || p.Err != nil })
+	if len(converted) == 0 || pl.Form == conversion.LongForm {
+		return nil
+	}
+	if !pl.FromFiles || pl.Adopt {
+		return []string{orphanAdvice}
+	}
+	subject, command := "a Deployment", "kubectl application import deployment/NAME --adopt"
+	if len(converted) == 1 {
+		subject, command = "Deployment "+converted[0].Name, converted[0].adoptCommand()
+	}
+	return []string{orphanAdvice, fmt.Sprintf("If %s is already running, do not replace its manifest with the Application: Flux, Argo CD or Helm "+
+		"would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps: %s", subject, command)}
+}
+
+func (s *Source) adoptCommand() string {
+	return shell.Target{Namespace: s.deployment.GetNamespace()}.Kubectl("application", "import", s.Reference(), "--adopt")
+}
+
+// addAdvice adds the notes whose place depends on the form either to the document or to the plan.
+func (pl *Planner) addAdvice(p *Plan, result *conversion.Result) {
+	if pl.Form == conversion.ShortForm {
+		result.Notes = append(result.Notes, result.Computed...)
+		if p.Client == nil {
+			_, p.NewLabels = p.newLabels(result.App)
+		}
+		return
+	}
+	p.Notes = result.Computed
+	if p.Client == nil {
+		notes, _ := p.newLabels(result.App)
+		result.Notes = append(result.Notes, notes...)
+	}
+	if pl.FromFiles && !pl.Adopt {
+		result.Notes = append(result.Notes, p.fileNotes()...)
+	}
+}
