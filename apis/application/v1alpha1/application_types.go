@@ -294,6 +294,7 @@ type ApplicationSpec struct {
 
 	// protocol is the protocol of spec.port: TCP, UDP or SCTP. Defaults to TCP.
 	// +optional
+	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Enum=TCP;UDP;SCTP
 	// +kubebuilder:validation:MaxLength=4
 	Protocol corev1.Protocol `json:"protocol,omitempty"`

@@ -24,6 +24,7 @@ type Port struct {
 
 	// protocol is TCP, UDP or SCTP. Defaults to TCP.
 	// +optional
+	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Enum=TCP;UDP;SCTP
 	// +kubebuilder:validation:MaxLength=4
 	Protocol corev1.Protocol `json:"protocol,omitempty"`

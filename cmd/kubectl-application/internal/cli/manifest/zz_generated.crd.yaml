@@ -107,9 +107,9 @@ spec:
                       nullable: true
                       type: string
                       x-kubernetes-validations:
-                      - message: the name of a port must consist of lower case letters
-                          and digits, optionally separated by single hyphens, and
-                          contain at least one letter
+                      - message: spec.additionalPorts[].name must consist of lower
+                          case letters and digits, optionally separated by single
+                          hyphens, and contain at least one letter
                         rule: self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$')
                           && self.matches('[a-z]')
                     nodePort:
@@ -128,6 +128,7 @@ spec:
                       type: integer
                     protocol:
                       description: protocol is TCP, UDP or SCTP.
+                      maxLength: 4
                       nullable: true
                       type: string
                       x-kubernetes-validations:
@@ -149,16 +150,17 @@ spec:
                       nullable: true
                       type: string
                       x-kubernetes-validations:
-                      - message: servicePortName must be lower case letters, digits
-                          or '-', and begin and end with a letter or digit
+                      - message: spec.additionalPorts[].servicePortName must be lower
+                          case letters, digits or '-', and begin and end with a letter
+                          or digit
                         rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$')
                   required:
                   - port
                   type: object
                   x-kubernetes-validations:
-                  - message: 'servicePortName, appProtocol and nodePort describe a
-                      port of the Service: set servicePort in this entry, or remove
-                      them'
+                  - message: 'spec.additionalPorts[].servicePortName, appProtocol
+                      and nodePort describe a port of the Service: set servicePort
+                      in this entry, or remove them'
                     rule: has(self.servicePort) || !has(self.servicePortName) && !has(self.appProtocol)
                       && !has(self.nodePort)
                 maxItems: 64
@@ -3941,6 +3943,7 @@ spec:
               protocol:
                 description: 'protocol is the protocol of spec.port: TCP, UDP or SCTP.
                   Defaults to TCP.'
+                maxLength: 4
                 nullable: true
                 type: string
                 x-kubernetes-validations:
