@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -31,6 +32,8 @@ type editor struct {
 	// child is the Deployment, and built its pod template, as of the last call of build.
 	child *children.Child
 	built template
+	// service is the live Service, or nil.
+	service *corev1.Service
 	// serviceSteps are the changes of spec.service.
 	serviceSteps []spec.Step
 	warnings     []string

@@ -58,6 +58,20 @@ type role struct {
 
 func (r *role) isMain() bool { return r.short != nil && r.entry < 0 }
 
+// wasExposing reports whether the role's port in the Service belongs to a port of a revision, because it has kept that port's
+// name or number, or still targets it. live may be nil.
+func (r *role) wasExposing(old containerPort, live *corev1.Service) bool {
+	if r.short == nil || r.short.ServicePort == nil || r.protocol != old.protocol {
+		return false
+	}
+	isOld := func(name string, number int32) bool {
+		return name != "" && name == old.name || int64(number) == old.number
+	}
+	return isOld(*r.short.ServicePortName, *r.short.ServicePort) || live != nil && slices.ContainsFunc(live.Spec.Ports, func(p corev1.ServicePort) bool {
+		return p.Port == *r.short.ServicePort && p.Protocol == r.protocol && isOld(p.TargetPort.StrVal, p.TargetPort.IntVal)
+	})
+}
+
 // rolesOf returns the ports that the operator builds for an Application, with their places in the spec.
 func rolesOf(app *v1alpha1.Application, built []containerPort) []*role {
 	short, roles := app.Ports(), make([]*role, len(built))
@@ -72,7 +86,7 @@ func rolesOf(app *v1alpha1.Application, built []containerPort) []*role {
 
 // successors returns, for each port of a revision, the current port that has taken over its role, or nil. The rules are ordered by
 // the strength of their evidence, so spec.port never gets a port that the spec still has for another purpose, such as metrics.
-func successors(app *v1alpha1.Application, roles []*role, old []containerPort) []*role {
+func successors(app *v1alpha1.Application, live *corev1.Service, roles []*role, old []containerPort) []*role {
 	paired, isPaired := make([]*role, len(old)), map[*role]bool{}
 	for _, fits := range []func(r *role, n int) bool{
 		func(r *role, n int) bool { return r.containerPort == old[n] },
@@ -83,6 +97,7 @@ func successors(app *v1alpha1.Application, roles []*role, old []containerPort) [
 		func(r *role, n int) bool { return r.isMain() && r.hasKeyOf(old[n]) },
 		func(r *role, n int) bool { return r.isMain() && n == 0 && r.protocol == old[n].protocol },
 		func(r *role, n int) bool { return r.hasKeyOf(old[n]) },
+		func(r *role, n int) bool { return r.wasExposing(old[n], live) },
 		func(r *role, n int) bool {
 			return r.name == "" && old[n].name == "" && r.position == n && r.protocol == old[n].protocol
 		},

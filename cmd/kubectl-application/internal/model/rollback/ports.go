@@ -27,7 +27,7 @@ func (e *editor) setPorts() error {
 		return nil
 	}
 	before, roles, old := e.edited.DeepCopy(), rolesOf(app, portsIn(e.built.at(path))), portsIn(e.target.at(path))
-	paired := successors(app, roles, old)
+	paired := successors(app, e.service, roles, old)
 	// With spec.expose, a new spec.port would add a port to the Service.
 	if app.Spec.Port == nil && app.Spec.Expose == "" && len(old) > 0 && paired[0] == nil && old[0].protocol == corev1.ProtocolTCP &&
 		!slices.ContainsFunc(roles, isInLongForm) {

@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
@@ -28,10 +30,23 @@ func TestRollbackRestoresEveryPortAndKeepsItsServiceSettings(t *testing.T) {
 	must(t, err)
 
 	with := func(entries ...string) string { return "additionalPorts: [" + strings.Join(entries, ", ") + "]" }
-	// want defaults to old.
-	for name, c := range map[string]struct{ spec, old, want, warning, fails string }{
+	// want defaults to old. target is the targetPort of port 90 in the live Service.
+	for name, c := range map[string]struct{ spec, old, target, want, warning, fails string }{
 		"number": {spec: main + with("{name: grpc, port: 9001, "+settings+"}"), old: main + with(grpc), want: main + with("{name: grpc, port: 9000, "+settings+"}")},
 		"name":   {spec: main + with("{name: new, port: 9000, "+settings+"}"), old: main + with(grpc), want: main + with("{name: grpc, port: 9000, "+settings+"}")},
+		"number and name, while the Service targets the old name": {
+			spec: main + with("{name: new, port: 9001, servicePort: 90}"), old: main + with(grpc), target: "grpc",
+		},
+		"number and name, while the Service targets the old number": {
+			spec: main + with("{name: new, port: 9001, servicePort: 90}"), old: main + with(grpc), target: "9000",
+		},
+		"number and name, with the old name in the Service": {
+			spec: main + with("{name: new, port: 9001, servicePort: 90, servicePortName: grpc}"), old: main + with(grpc), target: "new",
+			want: main + with("{name: grpc, port: 9000, servicePort: 90, servicePortName: grpc}"),
+		},
+		"number and name, with the old number in the Service": {
+			spec: main + with("{name: new, port: 9001, servicePort: 9000}"), old: main + with("{name: grpc, port: 9000, servicePort: 9000}"),
+		},
 		"protocols": {
 			spec: main + "protocol: UDP, " + with("{name: a, port: 1}"), old: main + with("{name: a, port: 1, protocol: UDP}"),
 		},
@@ -74,13 +89,17 @@ func TestRollbackRestoresEveryPortAndKeepsItsServiceSettings(t *testing.T) {
 			spec: "priorityClassName: high, labels: {a: b}, strategy: {type: Recreate}, serviceLabels: {c: d}, " + main, old: "priorityClassName: low, labels: {x: z}, " + main,
 			want: "priorityClassName: low, labels: {a: b}, strategy: {type: Recreate}, serviceLabels: {c: d}, " + main,
 		},
-		"only port of the Service": {spec: "expose: NodePort, " + with(grpc), old: with(debug), fails: "none of the Service's ports"},
+		"only port of the Service": {spec: "expose: NodePort, " + with(grpc), old: with(debug), target: "grpc", fails: "none of the Service's ports"},
 		"port of the route":        {spec: main + with(grpc) + ", route: {parentRefs: [{name: g}]}", old: "expose: NodePort, " + with(grpc), fails: "no port for spec.port"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, old := world{spec: "image: a, " + c.spec}.request(t), revisionOf(t, 1, "image: a, "+c.old, "")
 			r.state.ReplicaSets = []appsv1.ReplicaSet{*old, *revisionOf(t, 2, "image: a, "+c.spec, "")}
 			r.state.ReplicaSets[1].Status.AvailableReplicas = 1
+			if c.target != "" {
+				port := corev1.ServicePort{Port: 90, Protocol: corev1.ProtocolTCP, TargetPort: intstr.Parse(c.target)}
+				r.state.Service = &corev1.Service{Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{port}}}
+			}
 			p, err := r.restore(candidate{old, 1})
 			if c.fails != "" {
 				checkError(t, err, c.fails)

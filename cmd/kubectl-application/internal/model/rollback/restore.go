@@ -48,7 +48,7 @@ func (p *Plan) compute(readSchema schemaReader) error {
 	}
 	e := &editor{
 		target: target, readSchema: readSchema, original: p.State.Application, edited: p.State.Application.DeepCopy(),
-		child: p.child, built: p.desired,
+		child: p.child, built: p.desired, service: p.State.Service,
 	}
 	if err := e.express(main); err != nil {
 		return err
