@@ -3,6 +3,7 @@ package status
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -96,15 +97,27 @@ func wayToSet(source desired.Source, c *outcome.Result, valueAt liveValue, confl
 		return "remove the duplicates from the live list, keeping the entry that matches the spec"
 	case source.Partial != "":
 		return fmt.Sprintf("set it in %s to the live value", source.Partial)
-	case !source.Copied && !strings.Contains(conflict.Field, `protocol="TCP"`):
-		return "" // the port of the spec is always TCP
-	case !source.Copied && c.Kind == desired.ServiceKind.Kind:
-		return "set spec.servicePort to the number of the live port" // spec.port would also change the port of the pods
 	case !source.Copied: // the conflicting field may be the port's name
-		return "set spec.port to the number of the live port"
+		return wayToSetPort(source, c.Kind, conflict)
 	default:
 		return "set the spec to the live value"
 	}
+}
+
+// protocolKey matches the protocol in the key of a port.
+var protocolKey = regexp.MustCompile(`protocol="\w+"`)
+
+// wayToSetPort returns the remedy that gives a port of the spec the number of the live port, if both have the same protocol.
+func wayToSetPort(source desired.Source, kind string, conflict ownership.Conflict) string {
+	live := protocolKey.FindString(conflict.Field)
+	if live == "" || conflict.Against != "" && protocolKey.FindString(conflict.Against) != live {
+		return ""
+	}
+	number := "port"
+	if kind == desired.ServiceKind.Kind {
+		number = "servicePort" // port would also change the port of the pods
+	}
+	return fmt.Sprintf("set %s.%s to the number of the live port", strings.TrimPrefix(source.Path[:len(source.Path)-1].String(), "."), number)
 }
 
 // wayToRemove returns the remedy that removes the field from the spec, if there is one.

@@ -128,7 +128,8 @@ func conflictingObjects(t *testing.T) map[string]ownership.Object {
 			env: [{name: A, value: a, valueFrom: {fieldRef: {fieldPath: a}}}, {name: B, value: a}], readinessProbe: {periodSeconds: 1, httpGet: {port: 1}},
 			ports: [{containerPort: 8080, protocol: TCP, name: a}, {containerPort: 9090, protocol: TCP, name: b}]}]}}}}`: deployment,
 		`{spec: {sessionAffinity: None, selector: {a: b}, ports: [
-			{port: 9090, protocol: TCP, name: app}, {port: 8080, protocol: TCP, targetPort: 1}, {port: 8080, protocol: UDP, name: app}]}}`: service,
+			{port: 9090, protocol: TCP, name: app}, {port: 8080, protocol: TCP, targetPort: 1}, {port: 8080, protocol: UDP, name: app},
+			{port: 54, protocol: UDP, name: dns}]}}`: service,
 	} {
 		if err := yaml.UnmarshalStrict([]byte(text), object); err != nil {
 			t.Fatal(err)
@@ -190,7 +191,11 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 			"For each field, set spec.servicePort to the number of the live port (kubectl application keep)" + apply,
 		},
 		{
-			"a port of another protocol, which spec.port cannot have",
+			"a Service port that excludes an additional port", []string{`.spec.ports[port=54,protocol="UDP"].name against .spec.ports[port=53,protocol="UDP"]`},
+			"For each field, set spec.additionalPorts[0].servicePort to the number of the live port (kubectl application keep)" + apply,
+		},
+		{
+			"a port with another protocol than the desired port",
 			[]string{`.spec.ports[port=8080,protocol="UDP"].name against .spec.ports[port=8080,protocol="TCP"]`},
 			"For each field, " + takeOrYield,
 		},
@@ -229,6 +234,7 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			app, kind := fixture.PartialApp(), "Deployment"
+			app.Spec.AdditionalPorts = []v1alpha1.Port{{Name: "dns", Port: 53, Protocol: corev1.ProtocolUDP, ServicePort: new(int32(53))}}
 			if strings.HasPrefix(c.fields[0], ".spec.ports") || strings.HasPrefix(c.fields[0], ".spec.se") {
 				kind = "Service"
 			}

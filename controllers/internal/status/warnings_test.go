@@ -20,7 +20,7 @@ func TestWarningsMapChildFieldToSpecField(t *testing.T) {
 		{"Deployment", app + ".image", "spec.image"},
 		{"Deployment", app + `.env[name="A"].value`, `spec.env[name="A"].value`},
 		{"Deployment", app + ".resources.limits.cpu", "spec.resources.limits.cpu"},
-		{"Deployment", app + `.ports[containerPort=80,protocol="TCP"].name`, "spec.portName"},
+		{"Deployment", app + `.ports[containerPort=8080,protocol="TCP"].name`, "spec.portName"},
 		{"Deployment", `.spec.template.spec.containers[name="sidecar"].image`, "A part of the spec"},
 		{"Deployment", ".metadata.labels.app", "A part of the spec"},
 		{"Deployment", `.spec.template.spec.containers[name="proxy"].image`, `spec.deployment.spec.template.spec.containers[name="proxy"].image`},
