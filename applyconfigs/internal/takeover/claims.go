@@ -52,7 +52,8 @@ func Claims(
 		entry.Fields.Leaves().Difference(matching).Iterate(func(path fieldpath.Path) {
 			value, _ := valueAt(path)
 			parent := path[:len(path)-1]
-			isKey := ownership.IsKey(path) && matches(path) && managedfields.Holds(matching, parent)
+			// The intent may omit a key that has a default, such as the protocol of a port.
+			isKey := ownership.IsKey(path) && managedfields.Holds(matching, parent)
 			// If only a list key matches, a default such as emptyDir was the manager's own choice, so its claim stays.
 			isDefault := !managedfields.Holds(intent.Fields(), path) && IsDefault(path, value) &&
 				slices.ContainsFunc(managedfields.LeavesWithin(matching, parent), func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
