@@ -37,7 +37,8 @@ func (e *Environment) LoosenCRD(ctx context.Context) (restore func(context.Conte
 		return nil, err
 	}
 	original := crd.DeepCopy()
-	var operations []string
+	// A validation rule cannot refer to a field without a type.
+	operations := []string{`{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations"}`}
 	for _, path := range loosened {
 		operations = append(operations, fmt.Sprintf(
 			`{"op": "add", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/%s", "value": {"x-kubernetes-preserve-unknown-fields": true}}`, path))
