@@ -72,7 +72,7 @@ var _ = Describe("The plugin warns", func() {
 		givenSynced(ctx, "{"+base+"port: 3000}")
 		Expect(diff(ctx, base+edit).stderr).To(ContainSubstring(cause))
 		Expect(pluginWithInput(ctx, manifest("{"+base+edit+"}"), "render", "--filename=-").stderr).To(ContainSubstring(cause))
-		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch={spec: {"+edit+"}}")
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {"+edit+"}")
 		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring(cause)))
 	},
 		Entry("for an entry of spec.service with an earlier port", "port: 4000", "The entry for port 3000 in spec.service.spec.ports adds a port beside port 4000"),

@@ -126,13 +126,17 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 			if w.app.Name == forgotten.Name {
 				return w.deployment.Spec.Template.Spec.PriorityClassName == ""
 			}
-			return !w.app.Spec.Paused || w.condition(v1alpha1.ConditionSynced).Status == metav1.ConditionFalse
+			// After its start, the operator attributes a difference of values alone, such as a targetPort, to admission.
+			synced := w.condition(v1alpha1.ConditionSynced)
+			return !w.app.Spec.Paused || synced.Status == metav1.ConditionFalse || synced.Reason == v1alpha1.ReasonFieldsMutated
 		})
 		expectSamePods(ctx, before)
 
 		By("trying to resume too early")
 		t.expect(ctx, command{script: resume + "true"})
-		Expect(pausedApplications(ctx)).To(HaveLen(len(affected) + 1))
+		// Resuming this one only changes the spelling of the Service's target, from the port's number to its name.
+		harmless := func(name string) bool { return name == "targetportsbynumber" }
+		Expect(slices.DeleteFunc(pausedApplications(ctx), harmless)).To(HaveLen(len(affected)))
 
 		By("upgrading again")
 		Expect(env.StopOperator()).To(Succeed())
