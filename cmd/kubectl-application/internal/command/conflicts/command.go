@@ -28,6 +28,7 @@ type options struct {
 	input      manifest.Input
 	manager    string
 	serverSide bool
+	ignored    []string
 	request    toolapply.Request
 }
 
@@ -48,9 +49,13 @@ limit.
 
 With --filename or --kustomize, it predicts the next apply of any objects by the tool in --field-manager, and needs no
 operator. It lists each field for which the apply fails, another manager's value is overwritten, a removed field stays,
-or the replica count is reset. Other managers' fields that the manifests lack are notes. Where a dry run cannot show the
-result, the command says that it is an estimate, and why. Hooks are skipped, and the values of Secrets are hidden.
-Nothing is changed.
+or the replica count is reset. Other managers' fields that the manifests lack are notes. For an Application, it also lists
+the conflicts that the operator would then meet on the children, which needs the same permissions as diff. The last
+line says how many objects the API server has checked, and how many are estimated, and why. Hooks are skipped, and the
+values of Secrets are hidden. Nothing is changed.
+
+The command does not read the tool's configuration. Name the fields that Argo CD or Flux ignores with --ignore-field.
+They are reported as ignored, and do not change the exit code. A field for which the apply fails is never ignored.
 
 The exit code is 1 if a field is listed, 2 if the result is unknown, and otherwise 0. Notes, estimates and objects that
 do not exist yet do not change it.`,
@@ -66,6 +71,9 @@ do not exist yet do not change it.`,
   # Predict the upgrade that moves a release from Helm 3 to Server-Side Apply
   helm template shop ./chart | kubectl application conflicts -f - --field-manager=helm --server-side
 
+  # Predict a sync by Argo CD, which is configured to leave the replicas of Deployments alone
+  kubectl application conflicts -k . --field-manager=argocd-controller --ignore-field=Deployment:/spec/replicas
+
   # For scripts
   kubectl application conflicts web --output=json | jq -r '.items[].field'`,
 		PreRunE: o.validate,
@@ -75,7 +83,9 @@ do not exist yet do not change it.`,
 		"The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
 	cmd.Flags().BoolVar(&o.serverSide, serverSideFlag, false,
 		"Assume Server-Side Apply; --server-side=false assumes client-side apply. Default: the method that Helm or Argo CD used before.")
-	cli.CompleteNothing(cmd, "field-manager")
+	cmd.Flags().StringArrayVar(&o.ignored, ignoreFieldFlag, nil,
+		"A field that the tool is configured to ignore, as [KIND[/NAME]:]PATH. PATH is a field path or a JSON pointer. May be given several times.")
+	cli.CompleteNothing(cmd, "field-manager", ignoreFieldFlag)
 	return cli.UseDiffExitCodes(cmd)
 }
 
@@ -91,6 +101,8 @@ func (o *options) validate(cmd *cobra.Command, args []string) error {
 		return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
 	case !fromFiles && o.request.ServerSide != nil:
 		return errors.New("--server-side applies only to manifests: name them with --filename")
+	case !fromFiles && len(o.ignored) > 0:
+		return errors.New("--ignore-field applies only to manifests: name them with --filename")
 	case o.request.Tool == tools.Flux && o.request.ServerSide != nil && !o.serverSide:
 		return errors.New("kustomize-controller always applies server-side: omit --server-side")
 	}

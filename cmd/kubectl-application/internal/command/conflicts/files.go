@@ -28,6 +28,9 @@ func (o *options) showPrediction(ctx context.Context, c *kube.Client) error {
 		return errors.New("the input has no object")
 	}
 	prediction, failed := o.predict(ctx, c, objects)
+	if prediction == nil {
+		return failed
+	}
 	if o.Redact {
 		for i := range prediction.Objects {
 			conflicts.Redact(prediction.Objects[i].Problems)
@@ -46,6 +49,7 @@ func (o *options) showPrediction(ctx context.Context, c *kube.Client) error {
 	return failed
 }
 
+// predict returns no prediction if a value of --ignore-field is wrong.
 func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifest.Object) (prediction *conflicts.Prediction, failed error) {
 	objects = slices.DeleteFunc(objects, func(object manifest.Object) bool { return o.request.Tool.IsHook(object.Unstructured) })
 	manifests := make([]*unstructured.Unstructured, 0, len(objects))
@@ -53,21 +57,43 @@ func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifes
 		manifests = append(manifests, object.Unstructured)
 	}
 	prediction = &conflicts.Prediction{}
-	for n, result := range o.request.Predict(ctx, c, manifests) {
-		if f := result.Forecast; f != nil {
-			prediction.Add(o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), f)
-			continue
+	results := o.request.Predict(ctx, c, manifests)
+	for _, text := range o.ignored {
+		if err := ignore(c, prediction, text, manifests, results); err != nil {
+			return nil, fmt.Errorf("--%s=%q: %w", ignoreFieldFlag, text, err)
 		}
-		object, reason := objects[n], toolapply.Failed
-		if skip, isSkipped := errors.AsType[*toolapply.SkipError](result.Err); isSkipped {
+	}
+	notCompared := func(object manifest.Object, err error) {
+		reason := toolapply.Failed
+		if skip, isSkipped := errors.AsType[*toolapply.SkipError](err); isSkipped {
 			reason = skip.Reason
 		} else {
-			failed = errors.Join(failed, fmt.Errorf("%s: %s: %w", object.Origin, object, result.Err))
+			failed = errors.Join(failed, fmt.Errorf("%s: %s: %w", object.Origin, object, err))
 		}
 		prediction.NotCompared = append(prediction.NotCompared, conflicts.NotCompared{
 			APIVersion: object.GetAPIVersion(), Kind: object.GetKind(), Namespace: object.GetNamespace(), Name: object.GetName(),
-			Reason: reason, Message: result.Err.Error(),
+			Reason: reason, Message: err.Error(),
 		})
 	}
+	for n, result := range results {
+		f, err := result.Forecast, result.Err
+		if f != nil {
+			prediction.Add(o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), f)
+		}
+		if f != nil || isNew(err) {
+			if childErr := o.predictChildren(ctx, c, prediction, objects[n], f); childErr != nil {
+				err = fmt.Errorf("checking its children: %w", childErr)
+			}
+		}
+		if err != nil {
+			notCompared(objects[n], err)
+		}
+	}
 	return prediction, failed
+}
+
+// isNew reports whether the error of a result says that the object does not exist yet.
+func isNew(err error) bool {
+	skip, isSkipped := errors.AsType[*toolapply.SkipError](err)
+	return isSkipped && skip.Reason == toolapply.NotFound
 }

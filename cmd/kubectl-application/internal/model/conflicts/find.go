@@ -40,7 +40,7 @@ type Conflict struct {
 	Owners []Owner `json:"owners"`
 	// Redacted is set if Desired and Live are hidden.
 	Redacted bool `json:"redacted,omitempty"`
-	// APIVersion, Leftover and Estimate are set only for manifests, which have no Application. Leftover is set if the
+	// APIVersion, Leftover and Estimate are set only for manifests. Leftover is set if the
 	// field would stay although the manifest no longer has it. Estimate is set if no dry run has confirmed the result.
 	APIVersion string `json:"apiVersion,omitempty"`
 	Leftover   bool   `json:"leftover,omitempty"`

@@ -18,6 +18,10 @@ type Prediction struct {
 	Objects     []ObjectPrediction
 	NotCompared []NotCompared
 	Estimates   []Estimate
+	Ignored     []IgnoredField
+	// Checked counts the manifests whose result the API server has confirmed in dry runs, and Estimated the other
+	// compared manifests.
+	Checked, Estimated int
 }
 
 // ObjectPrediction is the predicted outcome for one existing object.
@@ -59,6 +63,11 @@ func (p *Prediction) Problems() (all []Conflict) {
 // Add adds the forecast of one object. The reference names the object in commands. The values of a Secret are always
 // hidden.
 func (p *Prediction) Add(target shell.Target, reference string, f *toolapply.Forecast) {
+	if len(f.Estimates) == 0 {
+		p.Checked++
+	} else {
+		p.Estimated++
+	}
 	for _, reason := range f.Estimates {
 		n := slices.IndexFunc(p.Estimates, func(e Estimate) bool { return e.Reason == reason })
 		if n < 0 {
@@ -71,7 +80,7 @@ func (p *Prediction) Add(target shell.Target, reference string, f *toolapply.For
 	a := adviser{Forecast: f, target: target, reference: reference}
 	for i := range f.Findings {
 		finding := &f.Findings[i]
-		conflict, options := ofFinding(f, finding), a.optionsFor(finding)
+		conflict, options := ofFinding(f, finding), append(a.optionsFor(finding), ignoreOptions(f, finding)...)
 		conflict.Resolutions = a.resolutions(options, finding.Path)
 		if finding.Effect == toolapply.NotInManifest {
 			conflict.Live, conflict.Redacted = nil, false

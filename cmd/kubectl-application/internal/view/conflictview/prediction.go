@@ -16,13 +16,16 @@ import (
 
 var effectLabels = map[toolapply.Effect]string{
 	toolapply.Fails: "apply fails", toolapply.Overwritten: "overwritten", toolapply.Stays: "stays", toolapply.ReplicasReset: "count is reset",
+	conflicts.Blocked: "blocks the operator", conflicts.Yielded: "yielded",
 }
 
 // PrintPrediction prints the predicted outcome of applying manifests.
 func (p *Printer) PrintPrediction(prediction *conflicts.Prediction) error {
 	problems := prediction.Problems()
 	if p.Format == JSON || p.Format == YAML {
-		document := list{Items: append([]conflicts.Conflict{}, problems...), NotCompared: prediction.NotCompared, Estimates: prediction.Estimates}
+		document := list{
+			Items: append([]conflicts.Conflict{}, problems...), NotCompared: prediction.NotCompared, Estimates: prediction.Estimates, Ignored: prediction.Ignored,
+		}
 		for i := range prediction.Objects {
 			document.Notes = append(document.Notes, prediction.Objects[i].Notes...)
 		}
@@ -104,8 +107,9 @@ func writeAdvice(b *strings.Builder, titles []string, all []conflicts.Advice) {
 	}
 }
 
-// PrintCoverage says which manifests were not compared, and why the result is an estimate. It ends with the verdict if
-// there is neither a problem nor an error. Namespace is the one of the manifests that name none.
+// PrintCoverage names the manifests that were not compared and the fields that were ignored. Its last line says how
+// certain the result is, and begins with the verdict if there is neither a problem nor an error. Namespace is the one of
+// the manifests that name none.
 func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace string) {
 	reasons := map[toolapply.SkipReason]int{}
 	for _, skipped := range prediction.NotCompared {
@@ -113,24 +117,38 @@ func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace st
 			fmt.Fprintln(out, printable.Text(fmt.Sprintf("Not compared: %s %q: %s", skipped.Kind, skipped.Name, skipped.Message)))
 		}
 	}
-	for _, estimate := range prediction.Estimates {
-		fmt.Fprintf(out, "Warning: the result is an estimate for %s: %s.\n", words.Count(estimate.Objects, "object"), estimate.Reason)
+	for _, field := range prediction.Ignored {
+		fmt.Fprintln(out, printable.Text(fmt.Sprintf("Ignored: %s %q: %s (%s, unless the tool ignores it)", field.Kind, field.Name, field.Field, effectLabels[field.Effect])))
 	}
-	verdict, compared := "No conflicts", len(prediction.Objects)
-	if len(prediction.NotCompared) > 0 {
-		verdict += fmt.Sprintf(" in the %s compared", words.Count(compared, "object"))
-	}
-	if len(prediction.Estimates) > 0 {
-		verdict += ", according to this estimate"
-	}
+	verdict := ""
 	switch {
 	case reasons[toolapply.Failed] > 0 || len(prediction.Problems()) > 0:
-	case compared > 0:
-		fmt.Fprintln(out, verdict+".")
+	case prediction.Checked+prediction.Estimated > 0:
+		verdict = "No conflicts. "
 	case reasons[toolapply.NotFound] > 0 && reasons[toolapply.Ignored] == 0:
 		fmt.Fprintf(out, "Warning: nothing was compared, because none of the objects exists. Those without a namespace were looked up in %q: "+
 			"set --namespace unless this is a first installation.\n", namespace)
 	default:
 		fmt.Fprintln(out, "Warning: nothing was compared.")
 	}
+	fmt.Fprintln(out, printable.Text(verdict+certainty(prediction)))
+}
+
+// certainty separates the objects that the API server has checked from the estimated ones.
+func certainty(prediction *conflicts.Prediction) string {
+	line := fmt.Sprintf("%s checked by the API server, %d estimated", words.Count(prediction.Checked, "object"), prediction.Estimated)
+	reasons := make([]string, 0, len(prediction.Estimates))
+	for _, estimate := range prediction.Estimates {
+		reasons = append(reasons, estimate.Reason)
+	}
+	if len(reasons) > 0 {
+		line += " (" + strings.Join(reasons, "; ") + ")"
+	}
+	if n := len(prediction.NotCompared); n > 0 {
+		line += fmt.Sprintf(", %d not compared", n)
+	}
+	if n := len(prediction.Ignored); n > 0 {
+		line += ", " + words.Count(n, "field") + " ignored"
+	}
+	return line + "."
 }

@@ -31,9 +31,10 @@ var Formats = []string{Wide, Table, JSON, YAML}
 type list struct {
 	Items []conflicts.Conflict `json:"items"`
 	// The other keys exist only for manifests. They do not affect the exit code, except for an object that could not be checked.
-	Notes       []conflicts.Conflict    `json:"notes,omitempty"`
-	NotCompared []conflicts.NotCompared `json:"notCompared,omitempty"`
-	Estimates   []conflicts.Estimate    `json:"estimates,omitempty"`
+	Notes       []conflicts.Conflict     `json:"notes,omitempty"`
+	NotCompared []conflicts.NotCompared  `json:"notCompared,omitempty"`
+	Estimates   []conflicts.Estimate     `json:"estimates,omitempty"`
+	Ignored     []conflicts.IgnoredField `json:"ignored,omitempty"`
 }
 
 // Printer prints conflicts in one of the Formats.

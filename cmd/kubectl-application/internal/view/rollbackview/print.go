@@ -59,7 +59,7 @@ func (v Printer) Preview(p *rollback.Plan, conflicts []rollback.Conflict) {
 			number, words.Owners(field.FieldConflict), printable.Text(field.Field))
 	}
 	if tool := tools.GitOps(app); tool != nil && len(p.Steps) > 0 {
-		v.warn("%s tracks Application %s and will undo the rollback at its next sync: revert the change in Git", tool.Name, app.Name)
+		v.warn("%s", undoWarning(tool, app.Name))
 	}
 	if slices.Contains(tools.Of(app), tools.Helm) && len(p.Steps) > 0 {
 		v.warn("Helm tracks Application %s, and an upgrade by Helm 3 sends only the fields that the chart changes: prefer helm rollback", app.Name)
@@ -67,6 +67,15 @@ func (v Printer) Preview(p *rollback.Plan, conflicts []rollback.Conflict) {
 	if app.Spec.Paused || p.State.Deployment.Spec.Paused {
 		v.warn("no pods are replaced while Application %s or its Deployment is paused", app.Name)
 	}
+}
+
+// undoWarning says when a GitOps tool resets the spec. Between upgrades, helm-controller does so only with drift detection.
+func undoWarning(tool *tools.Tool, name string) string {
+	when := "will undo the rollback at its next sync"
+	if tool == tools.FluxHelm {
+		when = "can undo the rollback at the next upgrade of its HelmRelease, or earlier if drift detection is enabled"
+	}
+	return fmt.Sprintf("%s tracks Application %s and %s: revert the change in Git", tool.Name, name, when)
 }
 
 // history prints status.history, and marks the entries that matter for the choice of a revision.

@@ -1,0 +1,50 @@
+package conflicts
+
+import (
+	"errors"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+)
+
+const ignoreFieldFlag = "ignore-field"
+
+// ignore moves the problems that one value of --ignore-field names from the results to the prediction's ignored fields.
+// It fails if none of the manifests can have that field.
+func ignore(c *kube.Client, p *conflicts.Prediction, text string, manifests []*unstructured.Unstructured, results []toolapply.Result) error {
+	rule, err := conflicts.ParseIgnoreRule(text)
+	if err != nil {
+		return err
+	}
+	mismatch, fits := errors.New("no manifest has that kind and name: write the kind as in the manifest, such as Deployment"), false
+	for n, manifest := range manifests {
+		if !rule.Selects(manifest) {
+			continue
+		}
+		f := results[n].Forecast
+		if f == nil && !isNew(results[n].Err) {
+			fits = true // the schema may be unknown, and the result names this object anyway
+			continue
+		}
+		types, err := c.Types(manifest.GroupVersionKind())
+		if err != nil {
+			return err
+		}
+		path, err := rule.PathIn(types, manifest.GroupVersionKind())
+		if err != nil {
+			mismatch = fmt.Errorf("no manifest can have that field: %w", err)
+			continue
+		}
+		if fits = true; f != nil {
+			p.Ignore(f, path)
+		}
+	}
+	if !fits {
+		return mismatch
+	}
+	return nil
+}

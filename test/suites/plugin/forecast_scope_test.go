@@ -1,0 +1,115 @@
+package plugin
+
+import (
+	"context"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+var _ = Describe("kubectl application conflicts --filename with an Application", func() {
+	check := func(ctx context.Context, input string, flags ...string) result {
+		return pluginWithInput(ctx, "---\n"+input, append([]string{"conflicts", "-f", "-", "--field-manager=author"}, flags...)...)
+	}
+	const released = "registry.example/web:next"
+	next := strings.Replace(ourSpec, "registry.example/web:ours", released, 1)
+	runCommands := func(ctx context.Context, r result) {
+		GinkgoHelper()
+		Expect(commandsIn(r.stdout)).To(HaveLen(1))
+		taken := paste(ctx, commandsIn(r.stdout)[0])
+		Expect(taken.code).To(BeZero(), taken.stderr)
+	}
+	awaitRelease := func(ctx context.Context) {
+		GinkgoHelper()
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Template.Spec.Containers[0].Image).To(Equal(released))
+	}
+
+	It("reports a hotfix that would block the release, and its remedy works before the apply", func(ctx SpecContext) {
+		imageSet.setUp(ctx, ourSpec)
+		r := check(ctx, manifest(next))
+		Expect(r.code).To(Equal(1), r.stderr)
+		Expect(r.stdout).To(MatchRegexp(`deployment/web .*image.*web:next.*web:theirs.*kubectl-set.*blocks the operator`))
+		Expect(r.stderr).To(Equal("1 object checked by the API server, 0 estimated.\n"))
+		Expect(check(ctx, manifest(next), "--output=json").stdout).To(And(ContainSubstring(`"effect": "Blocked"`), ContainSubstring(`"application": "web"`)))
+		yielding := strings.Replace(next, "{", "{conflictPolicy: Yield, ", 1)
+		Expect(check(ctx, manifest(yielding), "--output=json").stdout).To(ContainSubstring(`"effect": "Yielded"`))
+
+		runCommands(ctx, r)
+		Expect(check(ctx, manifest(next)).stderr).To(Equal("No conflicts. 1 object checked by the API server, 0 estimated.\n"))
+		applySpec(ctx, next)
+		awaitRelease(ctx)
+	})
+
+	It("reports a conflict over a field that only the new spec sets, and its remedy works after the apply", func(ctx SpecContext) {
+		givenSynced(ctx, ourSpec)
+		edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {minReadySeconds: 3}}`)
+		slower := strings.Replace(next, "{", "{minReadySeconds: 5, ", 1)
+		r := check(ctx, manifest(slower))
+		Expect(r.code).To(Equal(1), r.stderr)
+		applySpec(ctx, slower)
+		runCommands(ctx, r)
+		awaitRelease(ctx)
+	})
+
+	It("gives no all-clear if it may not check the children, and needs no check for a first installation", func(ctx SpecContext) {
+		first := check(ctx, strings.Replace(manifest(next), namespace, "not-created-yet", 1))
+		Expect(first.code).To(BeZero(), first.stderr)
+		givenSynced(ctx, ourSpec)
+		allowReading(ctx)
+		r := check(ctx, manifest(next), "--as=viewer")
+		Expect(r.code).To(Equal(2))
+		Expect(r.stderr).To(And(MatchRegexp("checking its children.*forbidden"), Not(ContainSubstring("No conflicts"))))
+	})
+})
+
+var _ = Describe("kubectl application conflicts --filename after edits of a Deployment", func() {
+	const deployment = `---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {example.com/a: ours}}, spec: {replicas: 2, selector: {matchLabels: {app: a}},
+ template: {metadata: {labels: {app: a}}, spec: {containers: [{name: app, image: a}, {name: side, image: b}]}}}}`
+	const hotfix = `{metadata: {annotations: {example.com/a: theirs}}, spec: {template: {spec: {containers: [{name: side, image: hot}]}}}}`
+	check := func(ctx context.Context, manager string, flags ...string) result {
+		return pluginWithInput(ctx, deployment, append([]string{"conflicts", "-f", "-", "--field-manager=" + manager}, flags...)...)
+	}
+
+	It("reports the fields in --ignore-field as ignored, and rejects a path that fits no manifest", func(ctx SpecContext) {
+		const argo, flag = "argocd-controller", "--ignore-field="
+		Expect(env.ApplyYAML(ctx, argo, namespace, deployment)).To(Succeed())
+		scale(ctx, "kube-controller-manager", 7)
+		Expect(check(ctx, argo).stdout).To(MatchRegexp(`RespectIgnoreDifferences.*--ignore-field=Deployment/web:\.spec\.replicas`))
+		for _, rule := range []string{"Deployment/web:.spec.replicas", "deployment:/spec/replicas", ".spec"} {
+			r := check(ctx, argo, flag+rule, "--output=json")
+			Expect(r.code).To(BeZero(), r.stderr)
+			Expect(r.stdout).To(MatchRegexp(`(?s)"ignored".*"field": ".spec.replicas"`))
+			Expect(r.stderr).To(And(ContainSubstring(`Ignored: Deployment "web": .spec.replicas`), HaveSuffix("0 estimated, 1 field ignored.\n")))
+		}
+		Expect(check(ctx, "kubectl", flag+".spec.replicas").stdout).To(ContainSubstring("apply fails"))
+
+		edit(ctx, "kubectl-edit", theDeployment(ctx), hotfix)
+		for container, code := range map[string]int{"0": 1, "1": 0, "2": 1} {
+			r := check(ctx, argo, flag+"/spec/replicas", flag+"/metadata/annotations/example.com~1a", flag+"/spec/template/spec/containers/"+container+"/image")
+			Expect(r.code).To(Equal(code), r.stderr)
+		}
+		for rule, message := range map[string]string{
+			"spec.replicas": "write [KIND[/NAME]:]PATH", "/spec/replica": `no field "replica"`, "Deployment/other:.spec": "no manifest has that kind and name",
+		} {
+			r := check(ctx, argo, flag+rule)
+			Expect(r.code).To(Equal(2))
+			Expect(r.stderr).To(And(ContainSubstring(rule), ContainSubstring(message)))
+		}
+	})
+
+	// Scripts select resolutions by their index, so a new one must come last.
+	It("keeps the order of the resolutions", func(ctx SpecContext) {
+		Expect(env.ApplyYAML(ctx, "git", namespace, deployment)).To(Succeed())
+		edit(ctx, "kubectl-edit", theDeployment(ctx), hotfix)
+		found := predict(ctx, writeFile(deployment))
+		Expect(found).To(HaveLen(2))
+		Expect(found).To(HaveEach(HaveField("Resolutions", HaveExactElements(
+			And(HaveField("Outcome", "KeepLive"), HaveField("Commands", BeEmpty())),
+			And(HaveField("Outcome", "GetWanted"), HaveField("Commands", HaveExactElements(ContainSubstring(" transfer ")))),
+		))))
+	})
+})
