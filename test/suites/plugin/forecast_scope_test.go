@@ -34,6 +34,7 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		Expect(r.stdout).To(MatchRegexp(`deployment/web .*image.*web:next.*web:theirs.*kubectl-set.*blocks the operator`))
 		Expect(r.stderr).To(Equal("1 object checked by the API server, 0 estimated.\n"))
 		Expect(check(ctx, manifest(next), "--output=json").stdout).To(And(ContainSubstring(`"effect": "Blocked"`), ContainSubstring(`"application": "web"`)))
+		Expect(check(ctx, manifest(next), "--field-manager=helm", "--server-side=false").stdout).To(ContainSubstring("blocks the operator"))
 		yielding := strings.Replace(next, "{", "{conflictPolicy: Yield, ", 1)
 		Expect(check(ctx, manifest(yielding), "--output=json").stdout).To(ContainSubstring(`"effect": "Yielded"`))
 

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
@@ -21,6 +23,7 @@ func ignore(c *kube.Client, p *conflicts.Prediction, text string, manifests []*u
 		return err
 	}
 	mismatch, fits := errors.New("no manifest has that kind and name: write the kind as in the manifest, such as Deployment"), false
+	types := map[schema.GroupVersion]apimanagedfields.TypeConverter{}
 	for n, manifest := range manifests {
 		if !rule.Selects(manifest) {
 			continue
@@ -30,11 +33,13 @@ func ignore(c *kube.Client, p *conflicts.Prediction, text string, manifests []*u
 			fits = true // the schema may be unknown, and the result names this object anyway
 			continue
 		}
-		types, err := c.Types(manifest.GroupVersionKind())
-		if err != nil {
-			return err
+		kind := manifest.GroupVersionKind()
+		if types[kind.GroupVersion()] == nil {
+			if types[kind.GroupVersion()], err = c.StrictTypes(kind.GroupVersion()); err != nil {
+				return err
+			}
 		}
-		path, err := rule.PathIn(types, manifest.GroupVersionKind())
+		path, err := rule.PathIn(types[kind.GroupVersion()], kind)
 		if err != nil {
 			mismatch = fmt.Errorf("no manifest can have that field: %w", err)
 			continue
