@@ -14,7 +14,7 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		return pluginWithInput(ctx, "---\n"+input, append([]string{"conflicts", "-f", "-", "--field-manager=author"}, flags...)...)
 	}
 	const released = "registry.example/web:next"
-	next := strings.Replace(ourSpec, "registry.example/web:ours", released, 1)
+	const next = `{image: "` + released + `", replicas: 2}`
 	runCommands := func(ctx context.Context, r result) {
 		GinkgoHelper()
 		Expect(commandsIn(r.stdout)).To(HaveLen(1))
@@ -35,6 +35,7 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		Expect(r.stderr).To(Equal("1 object checked by the API server, 0 estimated.\n"))
 		Expect(check(ctx, manifest(next), "--output=json").stdout).To(And(ContainSubstring(`"effect": "Blocked"`), ContainSubstring(`"application": "web"`)))
 		Expect(check(ctx, manifest(next), "--field-manager=helm", "--server-side=false").stdout).To(ContainSubstring("blocks the operator"))
+		Expect(check(ctx, manifest(next), "--ignore-field=Application:/spec/replicas").code).To(Equal(1))
 		yielding := strings.Replace(next, "{", "{conflictPolicy: Yield, ", 1)
 		Expect(check(ctx, manifest(yielding), "--output=json").stdout).To(ContainSubstring(`"effect": "Yielded"`))
 
