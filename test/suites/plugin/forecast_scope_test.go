@@ -56,14 +56,24 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		awaitRelease(ctx)
 	})
 
-	It("gives no all-clear if it may not check the children, and needs no check for a first installation", func(ctx SpecContext) {
+	It("estimates the conflicts of the children if it may only read, and needs no check for a first installation", func(ctx SpecContext) {
 		first := check(ctx, strings.Replace(manifest(next), namespace, "not-created-yet", 1))
 		Expect(first.code).To(BeZero(), first.stderr)
 		givenSynced(ctx, ourSpec)
 		allowReading(ctx)
+		Expect(check(ctx, manifest(next), "--as=viewer").stderr).To(HavePrefix("No conflicts. 0 objects checked by the API server, 1 estimated"))
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=hotfix")
 		r := check(ctx, manifest(next), "--as=viewer")
-		Expect(r.code).To(Equal(2))
-		Expect(r.stderr).To(And(MatchRegexp("checking its children.*forbidden"), Not(ContainSubstring("No conflicts"))))
+		Expect(r.code).To(Equal(1), r.stderr)
+		Expect(r.stdout).To(ContainSubstring("blocks the operator"))
+	})
+
+	It("reports a field that is already yielded only if the manifest changes its value", func(ctx SpecContext) {
+		yielding := strings.Replace(next, "{", "{conflictPolicy: Yield, ", 1)
+		givenSynced(ctx, yielding)
+		scale(ctx, "kubectl", 7)
+		Expect(check(ctx, manifest(yielding)).code).To(BeZero())
+		Expect(check(ctx, manifest(strings.Replace(yielding, "replicas: 2", "replicas: 3", 1))).code).To(Equal(1))
 	})
 })
 

@@ -4,18 +4,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 )
 
@@ -31,19 +35,73 @@ func (o *options) predictChildren(ctx context.Context, c *kube.Client, p *confli
 	if f == nil && !mayHaveChildren(ctx, c, application) {
 		return nil
 	}
-	serverSide := f == nil || !f.Method.ClientSide
-	applied, err := toolapply.PredictApplication(ctx, c, application, "the dry run of the Application", o.manager, &serverSide)
-	if err != nil || !applied.App.DeletionTimestamp.IsZero() {
-		return err
+	outcomes, err := o.dryRunChildren(ctx, c, application, f == nil || !f.Method.ClientSide)
+	if apierrors.IsForbidden(err) && strings.Contains(err.Error(), "cannot patch") {
+		if f == nil {
+			return nil // the new Application is listed as not compared
+		}
+		outcomes, err = estimateChildren(ctx, c, f.Live, application)
+		f.Estimates = append(f.Estimates, "a dry run of an Application's children needs the permission to patch them")
 	}
-	outcomes, err := operatorapply.Children(ctx, c, applied.App, applied.Stored, applied.Application)
 	for _, outcome := range outcomes {
+		if f != nil {
+			dropKnownYields(outcome, f.Live)
+		}
 		p.AddChild(o.Factory.Target(c.Namespace), outcome, f != nil && len(f.Estimates) > 0)
 		if outcome.Effect == operatorapply.LeftAlone && outcome.Child.SkipReason() != "" {
 			err = errors.Join(err, fmt.Errorf("%s %s", outcome.Child.Reference(), outcome.Child.SkipReason()))
 		}
 	}
 	return err
+}
+
+func (o *options) dryRunChildren(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, serverSide bool) ([]*operatorapply.Outcome, error) {
+	applied, err := toolapply.PredictApplication(ctx, c, application, "the dry run of the Application", o.manager, &serverSide)
+	if err != nil || !applied.App.DeletionTimestamp.IsZero() {
+		return nil, err
+	}
+	return operatorapply.Children(ctx, c, applied.App, applied.Stored, applied.Application)
+}
+
+// estimateChildren finds the conflicts in the children's managedFields, without a dry run. It assumes that the manifest
+// has the whole spec.
+func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstructured.Unstructured) (outcomes []*operatorapply.Outcome, _ error) {
+	next := live.DeepCopy()
+	next.Object["spec"] = manifest.Object["spec"]
+	app, err := kube.AsApplication(next)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range children.Objects {
+		child, err := state.ReadChild(ctx, c, app, next, id)
+		if err != nil {
+			return nil, err
+		}
+		if !child.IsManaged() {
+			continue
+		}
+		plan, err := child.Plan()
+		if err != nil {
+			return nil, err
+		}
+		outcomes = append(outcomes, &operatorapply.Outcome{Child: child, Conflicts: plan.Conflicts})
+	}
+	return outcomes, nil
+}
+
+// dropKnownYields drops the conflicts that the current Application already yields, unless the manifest changes the field's
+// value. They are the intended state, for example beside an autoscaler.
+func dropKnownYields(outcome *operatorapply.Outcome, current *unstructured.Unstructured) {
+	before, err := outcome.Child.After(current)
+	if err != nil || before.Intent == nil || outcome.Child.Intent == nil ||
+		before.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || outcome.Child.App.Spec.ConflictPolicy != v1alpha1.ConflictYield {
+		return
+	}
+	outcome.Conflicts = slices.DeleteFunc(slices.Clone(outcome.Conflicts), func(c ownership.Conflict) bool {
+		was, isSet := before.Intent.Value(c.Path)
+		next, _ := outcome.Child.Intent.Value(c.Path)
+		return isSet && !c.IsFirm() && reflect.DeepEqual(was, next)
+	})
 }
 
 // mayHaveChildren is false if no object has the name of a child. A first installation then needs no dry run, which would

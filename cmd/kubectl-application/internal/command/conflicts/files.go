@@ -77,13 +77,13 @@ func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifes
 	}
 	for n, result := range results {
 		f, err := result.Forecast, result.Err
-		if f != nil {
-			prediction.Add(o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), f)
-		}
 		if f != nil || isNew(err) {
 			if childErr := o.predictChildren(ctx, c, prediction, objects[n], f); childErr != nil {
 				err = fmt.Errorf("checking its children: %w", childErr)
 			}
+		}
+		if f != nil {
+			prediction.Add(o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), f)
 		}
 		if err != nil {
 			notCompared(objects[n], err)
