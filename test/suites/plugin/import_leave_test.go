@@ -25,6 +25,7 @@ const (
 	helmPolicy  = "helm.sh/resource-policy"
 	fluxPrune   = "kustomize.toolkit.fluxcd.io/prune"
 	argoOptions = "argocd.argoproj.io/sync-options"
+	argoCompare = "argocd.argoproj.io/compare-options"
 
 	helmMarks = "annotations: {meta.helm.sh/release-name: shop}"
 )
@@ -34,7 +35,9 @@ func isProtection(e cluster.Event) bool {
 	if e.Verb != "patch" || e.FieldManager() != adoptionManager {
 		return false
 	}
-	isKeep := func(key string) bool { return key == helmPolicy || key == fluxPrune || key == argoOptions }
+	isKeep := func(key string) bool {
+		return key == helmPolicy || key == fluxPrune || key == argoOptions || key == argoCompare
+	}
 	var operations []struct{ Op, Path string }
 	if json.Unmarshal([]byte(e.RequestBody()), &operations) == nil {
 		if len(operations) != 3 {
@@ -110,7 +113,7 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 			"annotations: {meta.helm.sh/release-name: shop, helm.sh/resource-policy: keep}",
 			map[string]string{helmPolicy: "keep", fluxPrune: "disabled"}, `Helm keeps track.*Flux keeps track`),
 		Entry("for Argo CD", "argocd-controller", "labels: {app.kubernetes.io/managed-by: Helm}",
-			map[string]string{argoOptions: "Prune=false"}, `argocd app delete`),
+			map[string]string{argoOptions: "Prune=false,Delete=false", argoCompare: "IgnoreExtraneous"}, `--propagation-policy=background`),
 	)
 
 	It("appends to Argo CD's sync options, warns that a sync restores them, and causes no conflict if it does", func(ctx SpecContext) {
@@ -118,12 +121,32 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 		for range 2 {
 			r := plugin(ctx, "import", "web", "--adopt", "--yes")
 			Expect(r.code).To(BeZero(), r.stderr)
-			Expect(r.stderr).To(MatchRegexp(`(?s)Warning: service/front .*first set "` + argoOptions + `: ServerSideApply=true,Prune=false".*Plan:`))
+			Expect(r.stderr).To(MatchRegexp(`(?s)Warning: service/front .*first set "` + argoOptions + `: ServerSideApply=true,Prune=false,Delete=false".*Plan:`))
 			Expect(r.stderr).NotTo(ContainSubstring("You can remove"))
 			Expect(r.stdout).NotTo(ContainSubstring(argoOptions))
-			Expect(companions(ctx)).To(haveAnnotation(argoOptions, "ServerSideApply=true,Prune=false"))
+			Expect(companions(ctx)).To(haveAnnotation(argoOptions, "ServerSideApply=true,Prune=false,Delete=false"))
 			edit(ctx, "argocd-controller", theDeployment(ctx), "{metadata: {annotations: {"+argoOptions+": ServerSideApply=true}}}")
 		}
+		expectRelease(ctx, "web")
+	})
+
+	It("completes the protection of an earlier release with the command that status prints", func(ctx SpecContext) {
+		deployCompanions(ctx, "argocd-controller", "labels: {app.kubernetes.io/instance: shop}")
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).NotTo(ContainSubstring("app.kubernetes.io/instance"))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		for _, object := range []string{"apps/v1, kind: Deployment, metadata: {name: web", "v1, kind: Service, metadata: {name: front"} {
+			mustKubectl(ctx, "apply", "--server-side", "--field-manager="+adoptionManager,
+				"--filename="+writeFile("---\n{apiVersion: "+object+", annotations: {"+argoOptions+": Prune=false}}}"))
+		}
+		Expect(plugin(ctx, "status", "web", "--output=json").stdout).To(And(ContainSubstring(`"Unprotected"`),
+			ContainSubstring("deployment/web, service/front."), ContainSubstring("kubectl application import web --adopt")))
+
+		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).NotTo(ContainSubstring("Warning"))
+		Expect(companions(ctx)).To(And(haveAnnotation(argoOptions, "Prune=false,Delete=false"), haveAnnotation(argoCompare, "IgnoreExtraneous"),
+			HaveEach(HaveField("Labels", HaveKeyWithValue("app.kubernetes.io/instance", "shop")))))
+		Expect(plugin(ctx, "status", "web", "--output=json").stdout).NotTo(ContainSubstring("Unprotected"))
 		expectRelease(ctx, "web")
 	})
 

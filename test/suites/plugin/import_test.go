@@ -254,7 +254,7 @@ var _ = Describe("The import command", func() {
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		edited := strings.NewReplacer("image: registry.example/shop:1\n", "image: registry.example/shop:2\n",
 			"  replicas: 2\n", "").Replace(adopted.stdout)
-		again := kubectl(ctx, edited, "apply", "--server-side", "--field-manager="+toolManager, "--filename=-")
+		again := kubectl(ctx, edited, "apply", "--server-side", "--field-manager="+toolManager, "--filename=-", "--namespace="+namespace)
 		Expect(again.code).To(BeZero(), again.stderr)
 		Expect(theApplication(ctx).Spec).To(And(HaveField("Image", "registry.example/shop:2"), HaveField("Replicas", BeNil())))
 	})

@@ -68,7 +68,8 @@ func (b *batch) adoptAll(ctx context.Context) error {
 			if p.Err != nil || p.ProtectOnly {
 				return p.Err
 			}
-			return writer.Adopt(ctx, p.Application, p.NeedConsent, deadline)
+			err := writer.Adopt(ctx, p.Application, p.NeedConsent, deadline)
+			return cmp.Or(err, p.FindConflicts(ctx, b.factory.Target(p.Client.Namespace)))
 		}}
 		flow.Jobs, planOf[job] = append(flow.Jobs, job), p
 	}
@@ -143,6 +144,9 @@ func (b *batch) start(ctx context.Context, writer *write.Writer, p *plan) error 
 // finish records and prints the result of an adoption. A pending adoption is not a failure.
 func (b *batch) finish(label string, p *plan, err error) {
 	result := "adopted"
+	if p.IsBlocked() {
+		result = "adopted, but blocked by a conflict"
+	}
 	if pending, is := errors.AsType[*write.PendingError](err); is {
 		result = "pending: " + pending.Error()
 	} else if err != nil {

@@ -52,8 +52,11 @@ With --adopt, the command shows its plan and asks once. It then creates the Appl
 takes the imported fields from their former owners, so that the next release causes no conflict. No pods restart. If the command is
 interrupted or times out, run it again: an existing Application gets only the remaining steps.
 
-If Helm, Flux or Argo CD deploys the objects, --adopt first gives them that tool's keep annotation, so that they stay when you remove
-their manifests. Before it asks, it says what to change in the source, and which commands still delete the objects.
+If Helm, Flux or Argo CD deploys the objects, --adopt first gives them that tool's keep annotations, so that they stay when you remove
+their manifests. Before it asks, it says what to change in the source, and which commands still delete the objects. For Helm, the example
+chart in deploy/samples/chart takes the printed spec as a value, so that image.tag keeps working.
+
+With --adopt, the command exits with 1 while a conflict blocks the Application, and prints the commands that end the conflict.
 
 If a tool other than kubectl will apply the Application, name its field manager. Otherwise kubectl stays an owner of the Application's
 fields: a changed value may conflict, and a removed field stays.`,
@@ -85,7 +88,7 @@ fields: a changed value may conflict, and a removed field stays.`,
 		"With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
 	flags.StringVar(&o.fieldManager, fieldManagerFlag, "",
 		"With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller or helm. "+
-			"Helm's first upgrade then needs --take-ownership. Default: kubectl.")
+			"For helm and helm-controller, the file has no namespace. Helm's first upgrade needs --take-ownership. Default: kubectl.")
 	o.AddYes(cmd)
 	cli.CompleteChoices(cmd, "dry-run", []string{cli.DryRunServer, cli.DryRunNone})
 	cli.CompleteNothing(cmd, fieldManagerFlag, "timeout")

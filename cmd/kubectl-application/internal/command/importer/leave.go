@@ -34,18 +34,23 @@ func departures(plans []*plan) []*departure {
 	return all
 }
 
-// objects names the objects whose protections satisfy a condition. A nil condition selects all.
-func (d *departure) objects(condition func(tools.Protection) bool) string {
-	var objects []*unstructured.Unstructured
+// objects names the objects that have a protection that satisfies a condition, and the other objects.
+func (d *departure) objects(condition func(tools.Protection) bool) (matching, others string) {
+	var with, without []*unstructured.Unstructured
 	for _, p := range d.protections {
-		if condition == nil || condition(p) {
-			objects = append(objects, p.Object)
+		if condition(p) {
+			with = append(with, p.Object)
 		}
 	}
-	return strings.Join(references(objects), ", ")
+	for _, p := range d.protections {
+		if !slices.Contains(with, p.Object) {
+			without = append(without, p.Object)
+		}
+	}
+	return strings.Join(references(slices.Compact(with)), ", "), strings.Join(references(slices.Compact(without)), ", ")
 }
 
-func (d *departure) annotation() string { return d.protections[0].Tool.KeepAnnotation }
+func (d *departure) annotations() string { return d.protections[0].Tool.DescribeKeep() }
 
 // protectAll puts the keep annotations on the objects of all plans. A plan whose objects cannot be protected fails.
 func (b *batch) protectAll(ctx context.Context, writer *write.Writer, plans []*plan) {
@@ -58,9 +63,9 @@ func (b *batch) protectAll(ctx context.Context, writer *write.Writer, plans []*p
 // printProtectionSteps prints the steps of the plan that write keep annotations.
 func (b *batch) printProtectionSteps(plans []*plan) {
 	for _, d := range departures(plans) {
-		if objects := d.objects(tools.Protection.IsPending); objects != "" {
-			b.printLine(fmt.Sprintf("- Annotate %s with %q, so that %s keeps them when you remove their manifests.",
-				objects, d.annotation(), d.deployer.Name))
+		if objects, _ := d.objects(tools.Protection.IsPending); objects != "" {
+			b.printLine(fmt.Sprintf("- Annotate %s with %s, so that %s keeps them when you remove their manifests.",
+				objects, d.annotations(), d.deployer.Name))
 		}
 	}
 }
@@ -68,7 +73,8 @@ func (b *batch) printProtectionSteps(plans []*plan) {
 // printSourceChanges prints the edits that each tool's source needs, and the actions that still delete the objects.
 func (b *batch) printSourceChanges(plans []*plan) {
 	for _, d := range departures(plans) {
-		b.printLine(d.deployer.Name + " keeps track of " + d.objects(nil) + ". After the adoption, if their manifests are still in its source:")
+		objects, _ := d.objects(func(tools.Protection) bool { return true })
+		b.printLine(d.deployer.Name + " keeps track of " + objects + ". After the adoption, if their manifests are still in its source:")
 		for _, sentence := range d.deployer.Leaving() {
 			b.printLine("- " + sentence)
 		}
@@ -78,11 +84,16 @@ func (b *batch) printSourceChanges(plans []*plan) {
 // printNextSteps reminds the user of the change in each tool's source, and prints the command that follows it.
 func (b *batch) printNextSteps() {
 	for _, d := range departures(b.matching(func(p *plan) bool { return p.Exists && p.protected })) {
-		if objects := d.objects(func(p tools.Protection) bool { return p.Warning() == "" }); objects != "" {
-			b.printLine(fmt.Sprintf("The annotation %q is on %s. You can remove their manifests from the source.", d.annotation(), objects))
+		endangered, safe := d.objects(func(p tools.Protection) bool { return p.Warning() != "" })
+		if safe != "" {
+			line := fmt.Sprintf("These objects have %s: %s. You can remove their manifests from the source", d.annotations(), safe)
+			if d.deployer.RunsHelm() {
+				line += ", once every release of the chart is adopted"
+			}
+			b.printLine(line + ".")
 		}
-		if objects := d.objects(func(p tools.Protection) bool { return p.Warning() != "" }); objects != "" {
-			b.printLine("Before you remove the manifests of " + objects + ", follow the warnings above.")
+		if endangered != "" {
+			b.printLine("Before you remove the manifests of " + endangered + ", follow the warnings above.")
 		}
 		b.printLine("If " + d.deployer.Name + " applies the old manifests again before that, it shares their fields, which blocks the next release. " +
 			"To take the fields back, run this after the removal:")

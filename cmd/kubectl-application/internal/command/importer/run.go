@@ -54,6 +54,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	}
 	b := &batch{options: o, brief: o.all || len(sources) > 1 && c != nil}
 	planner := &importing.Planner{Adopt: o.adopt, All: o.all, FromFiles: !fromCluster, Target: o.factory.Target, Schema: o.schema(c)}
+	planner.ForChart = tools.ByManager(o.fieldManager).RunsHelm()
 	if o.longForm {
 		planner.Form = conversion.LongForm
 	}
@@ -82,7 +83,21 @@ func (o *options) run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	return b.conclude()
+	return b.reportConflicts(b.conclude())
+}
+
+// reportConflicts prints the conflicts that block an Application. It returns the command's result, which is a failure if there are any.
+func (b *batch) reportConflicts(result error) error {
+	blocked := b.matching(func(p *plan) bool { return p.IsBlocked() })
+	for _, p := range blocked {
+		for _, line := range p.DescribeConflicts() {
+			b.printLine(line)
+		}
+	}
+	if result == nil && len(blocked) > 0 {
+		return &cli.ExitError{Code: cli.ExitFailure}
+	}
+	return result
 }
 
 // printLine prints one escaped line to standard error.
@@ -151,6 +166,9 @@ func (b *batch) printCommands(plans []*plan) {
 	}
 	for _, namespace := range namespaces {
 		args := slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})
+		if b.fieldManager != "" {
+			args = append(args, "--"+fieldManagerFlag+"="+b.fieldManager)
+		}
 		b.printLine("  " + b.factory.Target(namespace).Kubectl(args...))
 	}
 }

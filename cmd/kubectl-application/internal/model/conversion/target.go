@@ -59,7 +59,7 @@ func normalized(c *converter, kind *desired.Kind, name string, content map[strin
 // userFields returns an object's content without the fields that the API server and controllers have written.
 func (c *converter) userFields(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
 	metadata := map[string]any{"name": object.GetName()}
-	if labels := c.labels(kind, object.GetLabels()); len(labels) > 0 {
+	if labels := c.labels(kind, object); len(labels) > 0 {
 		metadata["labels"] = labels
 	}
 	if annotations := c.annotations(object.GetAnnotations()); len(annotations) > 0 {
@@ -79,10 +79,11 @@ func (c *converter) userFields(kind *desired.Kind, object *unstructured.Unstruct
 	return content
 }
 
-func (c *converter) labels(kind *desired.Kind, all map[string]string) map[string]any {
+func (c *converter) labels(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
 	remainder := map[string]any{}
-	for key, value := range all {
+	for key, value := range object.GetLabels() {
 		switch {
+		case key == v1alpha1.LabelInstance && tools.HasArgoCDInstanceLabel(object):
 		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
 			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. An Application cannot set this label, but an adopted %[1]s keeps it.",
 				kind.Kind, key, value)

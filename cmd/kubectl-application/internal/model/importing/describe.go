@@ -92,6 +92,8 @@ func (p *Plan) Summary() string {
 		return "failed: " + p.Err.Error()
 	case p.Refusal != nil:
 		return p.Refusal.Error()
+	case p.Complete && p.IsBlocked():
+		return "already adopted, but blocked by a conflict"
 	case p.Complete:
 		return "already adopted"
 	case p.ProtectOnly:

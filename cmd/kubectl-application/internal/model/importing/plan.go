@@ -20,6 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
@@ -39,6 +40,8 @@ type Planner struct {
 	Form   conversion.Form
 	// Adopt, All and FromFiles are set by --adopt, --all and --filename.
 	Adopt, All, FromFiles bool
+	// ForChart leaves the namespace out of the documents. Otherwise every release of a chart would claim the same Application.
+	ForChart bool
 	// Target selects the cluster in the commands that errors suggest.
 	Target func(namespace string) shell.Target
 }
@@ -68,6 +71,8 @@ type Plan struct {
 	Refusal error
 	// Complete is set if an earlier run left nothing to do.
 	Complete bool
+	// Blocking has the conflicts that stop the releases of the stored Application.
+	Blocking conflicts.Report
 
 	// NewLabels are the keys of the labels that the operator adds to the children.
 	NewLabels []string
@@ -122,7 +127,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 		result.Notes = append(result.Notes, p.trackerNotes()...)
 	}
 	pl.addAdvice(p, result)
-	if p.Document, err = result.YAML(); err != nil || p.Client == nil {
+	if p.Document, err = pl.document(result); err != nil || p.Client == nil {
 		return err
 	}
 	if p.Application, err = manifestOf(result.App, p.Client.Namespace); err != nil {
@@ -141,6 +146,16 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 		}
 	}
 	return nil
+}
+
+// document returns the Application as YAML.
+func (pl *Planner) document(result *conversion.Result) ([]byte, error) {
+	printed := *result
+	if pl.ForChart {
+		printed.App = result.App.DeepCopy()
+		printed.App.Namespace = ""
+	}
+	return printed.YAML()
 }
 
 // resume plans the remaining steps, and sets p.Exists, if an Application has adopted the Deployment or has the consent
@@ -175,7 +190,12 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		if !pl.Adopt {
 			result.Notes = p.trackerNotes()
 		}
-		if p.Document, err = result.YAML(); err != nil {
+		if p.Document, err = pl.document(result); err != nil {
+			return err
+		}
+	}
+	if pl.Adopt {
+		if err := p.FindConflicts(ctx, pl.Target(p.Client.Namespace)); err != nil {
 			return err
 		}
 	}
@@ -201,7 +221,7 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		}
 	}
 	isProtected := !slices.ContainsFunc(p.Protections, tools.Protection.IsPending)
-	if p.Complete = !started && isProtected && p.Refusal == nil && len(p.NeedConsent)+len(p.FormerOwners) == 0; p.Complete {
+	if p.Complete = !started && isProtected && p.Refusal == nil && len(p.NeedConsent)+len(p.FormerOwners) == 0; p.Complete && !p.IsBlocked() {
 		p.detail("Application " + p.Name + " has already adopted " + p.Reference() + ". There is nothing to do.")
 	} else {
 		p.detail("Application " + p.Name + " exists, and its spec will not be changed.")

@@ -63,9 +63,9 @@ func (r *Report) syncProblem(s *state.State) problem {
 		return problem{}
 	case s.Invalid != nil:
 		return problem{v1alpha1.ReasonInvalid, state.Failing, s.Invalid.Error()}
-	case len(r.Conflicts) > 0 && conflictsBlockSync(s.App) && synced != nil && synced.Reason == v1alpha1.ReasonFieldsYielded:
+	case len(r.Conflicts) > 0 && ConflictsBlockSync(s.App) && synced != nil && synced.Reason == v1alpha1.ReasonFieldsYielded:
 		return problem{synced.Reason, state.Failing, synced.Message}
-	case len(r.Conflicts) > 0 && conflictsBlockSync(s.App):
+	case len(r.Conflicts) > 0 && ConflictsBlockSync(s.App):
 		return problem{v1alpha1.ReasonFieldConflict, state.Failing, "Other managers own fields with values that differ from the spec"}
 	case synced == nil:
 		return problem{causeAwaitingOperator, state.Notice, "The operator has not reported on the current spec yet"}

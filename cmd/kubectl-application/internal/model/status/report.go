@@ -85,7 +85,7 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 			r.Message = "" // the message is about an older spec
 		}
 		r.InSync = synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation && s.App.DeletionTimestamp.IsZero() &&
-			(len(conflicting) == 0 || !conflictsBlockSync(s.App)) &&
+			(len(conflicting) == 0 || !ConflictsBlockSync(s.App)) &&
 			!slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
 	}
 	sync := r.syncProblem(s)
@@ -110,7 +110,7 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 	if r.InSync {
 		r.Warnings = warnings(target, s, conflicting)
 	}
-	r.Warnings = slices.Concat(restartWarnings(target, s), overlappingBudgets(target, s), r.Warnings)
+	r.Warnings = slices.Concat(restartWarnings(target, s), overlappingBudgets(target, s), r.Warnings, unprotected(target, s))
 	r.Next, r.ServiceSeverity = next(target, s, r), r.rateService(s)
 	main := r.mainProblem(s, sync)
 	r.Cause, r.Severity, r.Problem = main.cause, main.severity, main.message
@@ -180,10 +180,10 @@ func (r *Report) Images() string {
 	return fmt.Sprintf("%s (spec: %s)", r.LiveImage, r.Image)
 }
 
-// conflictsBlockSync reports whether conflicts keep an Application from being in sync. Under conflictPolicy Yield they
+// ConflictsBlockSync reports whether conflicts keep an Application from being in sync. Under conflictPolicy Yield they
 // do so only if the operator reports Stalled: a whole container conflicts, or a field was yielded to a manager that
 // will never release it.
-func conflictsBlockSync(app *v1alpha1.Application) bool {
+func ConflictsBlockSync(app *v1alpha1.Application) bool {
 	stalled := state.CurrentCondition(app, v1alpha1.ConditionStalled)
 	reasons := []string{v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldConflict, v1alpha1.ReasonOwnershipLost}
 	return app.Spec.ConflictPolicy != v1alpha1.ConflictYield || stalled != nil && slices.Contains(reasons, stalled.Reason)

@@ -12,18 +12,32 @@ func (p Protection) Deployer() *Tool {
 // adopted objects. The sentences call those objects "them".
 func (t *Tool) Leaving() []string { return leaving[t] }
 
+// RunsHelm reports whether the tool installs charts, whose releases choose their own namespaces.
+func (t *Tool) RunsHelm() bool { return t == Helm || t == FluxHelm }
+
+const (
+	adoptEveryRelease = "Adopt every release of the chart first, each with its own import, before you remove their manifests from the chart. " +
+		"The upgrade of a release that is not adopted would delete its objects."
+	useExampleChart = `Replace their manifests with the template of the operator's example chart, deploy/samples/chart, and pass the printed spec ` +
+		`as the value "application". A plain copy of the Application would ignore values such as image.tag. The chart's README has the commands.`
+)
+
 // Helm's upgrade and rollback read the keep annotation from the live object, but uninstall reads it from the stored
 // manifest: https://github.com/helm/helm/issues/10890.
 var leaving = map[*Tool][]string{
 	Helm: {
-		"Remove their manifests from the chart, and upgrade the release. If you put the Application in their place, upgrade with --take-ownership.",
+		adoptEveryRelease,
+		useExampleChart,
+		"Upgrade the release with those values, and this once with --take-ownership.",
 		`"helm uninstall" still deletes them while the release's latest revision has their manifests, also after a "helm rollback". ` +
 			"It ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. Helm 4 can fail with a conflict even if they are unchanged, " +
 			"and an upgrade that is forced to replace objects removes the annotation.",
 	},
 	FluxHelm: {
-		"Remove their manifests from the chart of the HelmRelease, and let Flux upgrade the release. You can put the Application in their place.",
+		adoptEveryRelease,
+		useExampleChart,
+		"Put those values into the HelmRelease, and let Flux upgrade the release.",
 		`Deleting the HelmRelease, its remediation by uninstalling, and "helm uninstall" still delete them while the release's latest ` +
 			"revision has their manifests. Helm's uninstall ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. The upgrade can fail with a conflict even if they are unchanged, " +
@@ -35,7 +49,9 @@ var leaving = map[*Tool][]string{
 	},
 	ArgoCD: {
 		"Replace their manifests with the Application, in one commit. Until then, a sync can restore the values of the old manifests.",
-		`The annotation does not protect them from "argocd app delete", from the pruning of their namespace, ` +
-			"or from a sync with the option Replace or Force.",
+		"Make Argo CD delete in the background, because no annotation protects them from its default, foreground deletion. " +
+			"Give its application the sync option PrunePropagationPolicy=background and, in place of its present finalizer, " +
+			`resources-finalizer.argocd.argoproj.io/background. Run "argocd app delete" only with --propagation-policy=background.`,
+		"The annotations do not protect them from the pruning of their namespace, or from a sync with the option Replace or Force.",
 	},
 }

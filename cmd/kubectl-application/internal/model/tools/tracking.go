@@ -3,20 +3,43 @@ package tools
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
 // IsMark reports whether a label or annotation is a tool's tracking mark, or has the key of its keep annotation. Both
 // concern only the tool that deployed the object, so they do not belong in an Application.
 func IsMark(key, value string) bool {
 	return slices.ContainsFunc(All(), func(t *Tool) bool {
-		keep, _ := t.keep()
-		return key == keep || t.isMark(key, value)
+		return t.isMark(key, value) || slices.ContainsFunc(keepAnnotations[t], func(a keepAnnotation) bool { return a.key == key })
 	})
+}
+
+// HasArgoCDInstanceLabel reports whether an object's own label app.kubernetes.io/instance is Argo CD's tracking label.
+// Charts and people set that label too.
+func HasArgoCDInstanceLabel(object *unstructured.Unstructured) bool {
+	value, exists := object.GetLabels()[v1alpha1.LabelInstance]
+	if !exists {
+		return false
+	}
+	if id, isAnnotated := object.GetAnnotations()[argoCDTrackingID]; isAnnotated {
+		// Beside its annotation, Argo CD can add the name of its application as a label, but never to the pods.
+		application, _, _ := strings.Cut(id, ":")
+		ofPods, _, _ := unstructured.NestedString(object.Object, "spec", "template", "metadata", "labels", v1alpha1.LabelInstance)
+		selected, _, _ := unstructured.NestedString(object.Object, "spec", "selector", v1alpha1.LabelInstance)
+		return value == application && value != ofPods && value != selected
+	}
+	if ArgoCD.Tracks(&metav1.ObjectMeta{Labels: object.GetLabels()}) {
+		return false // it tracks by another label
+	}
+	owners := managedfields.Recorded(object).Owners(fieldpath.MakePathOrDie("metadata", "labels", v1alpha1.LabelInstance))
+	return slices.ContainsFunc(owners, func(e managedfields.Entry) bool { return e.Name == ArgoCD.Manager })
 }
 
 func (t *Tool) isMark(key, value string) bool {
@@ -38,18 +61,22 @@ func (t *Tool) Tracks(object metav1.Object) bool {
 // All returns the tools that delete an object when it is removed from their source, such as a chart or a Git
 // repository.
 func All() []*Tool {
-	return slices.DeleteFunc(slices.Clone(table), func(t *Tool) bool { return t.KeepAnnotation == "" })
+	return slices.DeleteFunc(slices.Clone(table), func(t *Tool) bool { return len(keepAnnotations[t]) == 0 })
 }
 
 // Of returns the tools that track an object, and would delete it if it were removed from their source.
 func Of(object metav1.Object) []*Tool {
 	tracking := slices.DeleteFunc(All(), func(t *Tool) bool { return !t.Tracks(object) })
 	// A chart that another tool has rendered, as Argo CD does, has Helm's label but no release.
-	isReleased := FluxHelm.Tracks(object) || Helm.Tracks(&metav1.ObjectMeta{Annotations: object.GetAnnotations()})
-	if len(tracking) > 1 && !isReleased {
+	if len(tracking) > 1 && !isReleased(object) {
 		return slices.DeleteFunc(tracking, func(t *Tool) bool { return t == Helm })
 	}
 	return tracking
+}
+
+// isReleased reports whether an object belongs to a Helm release.
+func isReleased(object metav1.Object) bool {
+	return FluxHelm.Tracks(object) || Helm.Tracks(&metav1.ObjectMeta{Annotations: object.GetAnnotations()})
 }
 
 // GitOps returns the tool that resets an object to the state in Git by itself, or nil.
@@ -66,9 +93,13 @@ func GitOps(object metav1.Object) *Tool {
 func Warnings(object *unstructured.Unstructured) []string {
 	var sentences []string
 	for _, t := range Of(object) {
+		noun, pronoun := "annotation", "that annotation"
+		if len(keepAnnotations[t]) > 1 {
+			noun, pronoun = "annotations", "them"
+		}
 		sentences = append(sentences, fmt.Sprintf(
-			`%s tracks %s %s, and deletes it when its manifest is removed, unless it has the annotation %q. "import --adopt" adds that annotation.`,
-			t.Name, object.GetKind(), object.GetName(), t.KeepAnnotation))
+			`%s tracks %s %s, and deletes it when its manifest is removed, unless it has the %s %s. "import --adopt" adds %s.`,
+			t.Name, object.GetKind(), object.GetName(), noun, t.DescribeKeep(), pronoun))
 	}
 	return sentences
 }

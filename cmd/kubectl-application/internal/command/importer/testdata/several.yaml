@@ -1,5 +1,6 @@
 # Argo CD tracks Deployment argocd-server, and deletes it when its manifest is removed, unless it has the
-# annotation "argocd.argoproj.io/sync-options: Prune=false". "import --adopt" adds that annotation.
+# annotations "argocd.argoproj.io/sync-options: Prune=false,Delete=false" and
+# "argocd.argoproj.io/compare-options: IgnoreExtraneous". "import --adopt" adds them.
 # The Deployment gets the labels app.kubernetes.io/instance=argocd-server,
 # app.kubernetes.io/managed-by=application-operator, app=argocd-server, owner=application-operator.
 # The Service gets the labels app.kubernetes.io/instance=argocd-server,

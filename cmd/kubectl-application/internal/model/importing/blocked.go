@@ -1,0 +1,49 @@
+package importing
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// FindConflicts sets p.Blocking from the live children of the stored Application. An adoption takes only fields that
+// have the spec's value, because the choice between two values is the user's.
+func (p *Plan) FindConflicts(ctx context.Context, target shell.Target) error {
+	p.Blocking = conflicts.Report{}
+	s, err := state.Load(ctx, p.Client, p.Application)
+	if err != nil || !status.ConflictsBlockSync(s.App) {
+		return err
+	}
+	report, err := conflicts.WithResolutions(target, s)
+	if slices.ContainsFunc(report.Conflicts, func(c conflicts.Conflict) bool { return c.Object.IsChild() }) {
+		p.Blocking = report
+	}
+	return err
+}
+
+// IsBlocked reports whether a conflict stops the Application's releases.
+func (p *Plan) IsBlocked() bool { return len(p.Blocking.Conflicts) > 0 }
+
+// DescribeConflicts returns lines that name the blocking fields, and the commands that end their conflicts.
+func (p *Plan) DescribeConflicts() []string {
+	lines := []string{"A conflict blocks every release of Application " + p.Name + ":"}
+	for n := range p.Blocking.Conflicts {
+		c := &p.Blocking.Conflicts[n]
+		owners := make([]managedfields.Manager, 0, len(c.Owners))
+		for _, owner := range c.Owners {
+			owners = append(owners, owner.Identity())
+		}
+		lines = append(lines, fmt.Sprintf("- %s: %s differs from the spec, and is owned by %s.", c.Reference(), c.Field, words.Managers(owners)))
+	}
+	for _, command := range p.Blocking.Commands {
+		lines = append(lines, command[0]+":", "  "+command[1])
+	}
+	return append(lines, "If you keep a live value, put it into the Application's file too.")
+}
