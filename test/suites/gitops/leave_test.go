@@ -3,6 +3,7 @@ package gitops
 import (
 	"bytes"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -76,14 +77,9 @@ func TestLeavingADeploymentTool(t *testing.T) {
 	run := func(name string, steps func(*journey)) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			j := &journey{WithT: NewWithT(t), t: t, env: env, plugin: plugin}
+			j := &journey{WithT: NewWithT(t), t: t, env: env, helm: helm, plugin: plugin}
 			j.SetDefaultEventuallyTimeout(harness.Timeout)
-			var err error
-			j.namespace, err = env.CreateNamespace(t.Context())
-			j.Expect(err).NotTo(HaveOccurred())
-			j.release, err = helm.release(j.namespace, "shop")
-			j.Expect(err).NotTo(HaveOccurred())
-			steps(j)
+			steps(j.inNewNamespace("shop"))
 		})
 	}
 	run("One command and one upgrade replace a chart's objects with the Application", func(j *journey) {
@@ -148,6 +144,29 @@ func TestLeavingADeploymentTool(t *testing.T) {
 		j.expectSameObjects()
 		j.expectRelease(j.sync)
 	})
+	run("Two releases of one chart keep their pods and their values with the example template", adoptTwoReleases)
+	run("The example chart replaces a release's chart only after the adoption", switchToExampleChart)
+	for verb, image := range map[string]string{"keep": "shop:hot", "take": "shop:1"} {
+		run("The import fails while an image from the old manifest blocks the Application, until "+verb+" ends the conflict", func(j *journey) {
+			j.sync(oldManifests)
+			j.adopt("--field-manager=kustomize-controller")
+			j.sync(strings.Replace(oldManifests, "shop:1", "shop:hot", 1))
+			j.sync(j.application)
+			var messages string
+			for _, selection := range []string{"web", "web", "--all"} { // only the first run has fields to take
+				var err error
+				_, messages, err = j.try("import", selection, "--adopt", "--yes")
+				j.Expect(err).To(MatchError("exit status 1"))
+				j.Expect(messages).To(And(ContainSubstring(`.containers[name="web"].image differs`), Not(ContainSubstring("nothing to do"))))
+			}
+			j.run(append(strings.Fields(regexp.MustCompile(verb+" web --all.*").FindString(messages)), "--yes")...)
+			j.sync(strings.Replace(j.application, "shop:1", image, 1))
+			j.run("wait", "web")
+			j.run("import", "web", "--adopt", "--yes")
+			j.Expect(j.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", image)))
+			j.expectRelease(j.sync)
+		})
+	}
 }
 
 // journey takes the objects of oldManifests from a deployment tool to an Application, in a namespace of its own.
@@ -155,6 +174,7 @@ type journey struct {
 	*WithT
 	t                 *testing.T
 	env               *harness.Environment
+	helm              *helmCluster
 	plugin, namespace string
 	release           *helmRelease
 	// inventory lists the objects of Flux's last sync.
@@ -165,8 +185,26 @@ type journey struct {
 	application, messages string
 }
 
+// inNewNamespace returns a journey for a release that is not installed yet.
+func (j *journey) inNewNamespace(release string) *journey {
+	other := &journey{WithT: j.WithT, t: j.t, env: j.env, helm: j.helm, plugin: j.plugin}
+	var err error
+	other.namespace, err = j.env.CreateNamespace(j.t.Context())
+	j.Expect(err).NotTo(HaveOccurred())
+	other.release, err = j.helm.release(other.namespace, release)
+	j.Expect(err).NotTo(HaveOccurred())
+	return other
+}
+
 // run runs the plugin, and expects exit code 0.
 func (j *journey) run(args ...string) (stdout, stderr string) {
+	j.t.Helper()
+	stdout, stderr, err := j.try(args...)
+	j.Expect(err).NotTo(HaveOccurred())
+	return stdout, stderr
+}
+
+func (j *journey) try(args ...string) (stdout, stderr string, err error) {
 	j.t.Helper()
 	kubectl, err := j.env.KubectlCommand(j.t.Context())
 	j.Expect(err).NotTo(HaveOccurred())
@@ -175,8 +213,7 @@ func (j *journey) run(args ...string) (stdout, stderr string) {
 	command.Env, command.Stdout, command.Stderr = kubectl.Env, &out, &errOut
 	err = command.Run()
 	j.t.Logf("$ kubectl application %s\n%s%s", strings.Join(args, " "), &out, &errOut)
-	j.Expect(err).NotTo(HaveOccurred())
-	return out.String(), errOut.String()
+	return out.String(), errOut.String(), err
 }
 
 func (j *journey) kubectl(args ...string) string {

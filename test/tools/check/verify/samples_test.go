@@ -41,7 +41,7 @@ func TestSamplesUseANonRootImage(t *testing.T) {
 	ours := "apiVersion: " + v1alpha1.SchemeGroupVersion.String() + "\nkind: " + v1alpha1.Kind + "\n" // Argo CD has Applications too
 	count := 0
 	err := filepath.WalkDir(filepath.Join(root, "deploy/samples"), func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".yaml" {
+		if err != nil || filepath.Ext(path) != ".yaml" || filepath.Base(filepath.Dir(path)) == "templates" {
 			return err
 		}
 		content, err := os.ReadFile(path)

@@ -1,0 +1,57 @@
+{{- /* This file needs no helper and no default value, so it can be copied into any chart. */ -}}
+{{- if .Values.application }}
+  {{- $name := .Values.applicationName | default .Release.Name | toString }}
+  {{- $spec := deepCopy .Values.application }}
+
+  {{- /* Helm deletes a Deployment whose manifest is gone, unless an adoption has protected it. */}}
+  {{- with (lookup "apps/v1" "Deployment" .Release.Namespace $name).metadata }}
+    {{- if not (or .ownerReferences (eq (dig "annotations" "helm.sh/resource-policy" "" .) "keep")) }}
+      {{- fail (printf "Deployment %s is not adopted. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s" $name .namespace) }}
+    {{- end }}
+  {{- end }}
+
+  {{- $image := .Values.image | default dict }}
+  {{- if not (kindIs "map" $image) }}
+    {{- fail "The value image must be a map with repository and tag." }}
+  {{- end }}
+
+  {{- /* A number from a file or from a stored release is a float, which would be printed as 2.0260101e+07. */}}
+  {{- $tag := $image.tag }}
+  {{- if kindIs "float64" $tag }}
+    {{- if or (ne $tag (floor $tag)) (ge $tag 1e15) }}
+      {{- fail (printf "Quote the value image.tag: as the number %v, it may have lost digits." $tag) }}
+    {{- end }}
+    {{- $tag = int64 $tag }}
+  {{- end }}
+  {{- $tag = ternary "" (toString $tag) (kindIs "invalid" $tag) }}
+  {{- if and $image.repository (not $tag) }}
+    {{- $tag = .Chart.AppVersion }}
+  {{- end }}
+
+  {{- $imported := $spec.image | default "" }}
+  {{- $version := regexFind "(:[^:/@]+)?(@.+)?$" $imported }}
+  {{- $repository := $image.repository | default (trimSuffix $version $imported) | required "Set image.repository or application.image." }}
+  {{- if regexMatch "^@?sha[0-9]+:" $tag }}
+    {{- $version = print "@" (trimPrefix "@" $tag) }}
+  {{- else if $tag }}
+    {{- $version = print ":" $tag }}
+  {{- end }}
+  {{- with $image.digest }}
+    {{- $version = print (regexReplaceAll "@.*" $version "") "@" . }}
+  {{- end }}
+  {{- $_ := set $spec "image" (print $repository $version) }}
+apiVersion: application.mycompany.io/v1alpha1
+kind: Application
+metadata:
+  name: {{ quote $name }}
+spec:
+  {{- toYaml $spec | nindent 2 }}
+{{- else if .Release.IsUpgrade }}
+  {{- $fallback := "" }}
+  {{- with .Values.applicationFallback }}
+    {{- $fallback = include (print $.Template.BasePath "/" .) $ }}
+  {{- end }}
+  {{- if not (contains "Deployment" $fallback) }}
+    {{- fail "The value application is empty, so this upgrade would remove the workload. Adopt this release and pass its values, or name the template of its Deployment in applicationFallback." }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,17 @@
+# The Application's spec. Each adopted release needs its own, from "kubectl application import": see README.md.
+application: {}
+
+# The Application's name, which is also that of its Deployment. Default: the name of the release.
+applicationName: ""
+
+# These replace the parts of application.image.
+image:
+  repository: ""
+  # A tag, or a digest such as sha256:0123…. Quote a number in a file: YAML reads 1.10 as 1.1, and 2.0 as 2.
+  # If only the repository is set, the tag is the chart's appVersion, if it has one.
+  tag: ""
+  digest: ""
+
+# In a chart that still has its old manifests, the file in templates that renders the Deployment while "application" is empty.
+# Without it, an upgrade with an empty "application" fails, because it would delete the workload.
+applicationFallback: ""

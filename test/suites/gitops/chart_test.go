@@ -1,0 +1,166 @@
+package gitops
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"helm.sh/helm/v4/pkg/action"
+	"helm.sh/helm/v4/pkg/chart/common"
+	"helm.sh/helm/v4/pkg/chart/common/util"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	"helm.sh/helm/v4/pkg/chart/v2/loader"
+	"helm.sh/helm/v4/pkg/engine"
+	"helm.sh/helm/v4/pkg/kube"
+	"helm.sh/helm/v4/pkg/strvals"
+
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+const (
+	exampleChart = "../../../deploy/samples/chart"
+	digest       = "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+)
+
+// valuesOf returns the values of "helm --values=FILE --set=SET".
+func valuesOf(g *WithT, file, set string) common.Values {
+	values, err := loader.LoadValues(strings.NewReader(file))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(strvals.ParseInto(set, values)).To(Succeed())
+	return values
+}
+
+func loadExample(g *WithT) *chart.Chart {
+	c, err := loader.Load(exampleChart)
+	g.Expect(err).NotTo(HaveOccurred())
+	return c
+}
+
+func TestExampleChartBuildsTheImageFromItsValues(t *testing.T) {
+	const imported = "application: {image: 'host:5000/shop:1@" + digest + "'}\n"
+	for name, c := range map[string]struct{ file, set, appVersion, image, failure string }{
+		"no value":                {image: "host:5000/shop:1@" + digest},
+		"a tag with a final zero": {set: "image.tag=1.10", image: "host:5000/shop:1.10"},
+		"a date":                  {set: "image.tag=20260101", image: "host:5000/shop:20260101"},
+		"zero":                    {set: "image.tag=0", image: "host:5000/shop:0"},
+		"a number in a file":      {file: "image: {tag: 1234567}", image: "host:5000/shop:1234567"},
+		"a fraction in a file":    {file: "image: {tag: 1.10}", failure: "Quote the value image.tag"},
+		"a digest as the tag":     {set: "image.repository=b,image.tag=" + digest, image: "b@" + digest},
+		"a tag and a digest":      {set: "image.tag=2,image.digest=" + digest, image: "host:5000/shop:2@" + digest},
+		"the chart's appVersion":  {set: "image.repository=b", appVersion: "3", image: "b:3"},
+		"an image that is no map": {set: "image=b:2", failure: "must be a map"},
+		"no image in the spec":    {set: "application.image=", failure: "Set image.repository"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			example := loadExample(g)
+			example.Values, example.Metadata.AppVersion = nil, c.appVersion // as in a chart that has only copied the template
+			values, err := util.ToRenderValues(example, valuesOf(g, imported+c.file, c.set), common.ReleaseOptions{Name: "web"}, nil)
+			g.Expect(err).NotTo(HaveOccurred())
+			files, err := engine.Render(example, values)
+			if c.failure != "" {
+				g.Expect(err).To(MatchError(ContainSubstring(c.failure)))
+				return
+			}
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(files).To(ConsistOf(MatchYAML(
+				"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {image: '" + c.image + "'}}")))
+		})
+	}
+}
+
+// teamChart returns a chart with these templates, whose selectors depend on the release and whose image is a value.
+func (j *journey) teamChart(defaults string, templates ...string) *chart.Chart {
+	parameters := strings.NewReplacer("{app: web}", "{app: {{ .Release.Name }} }", "shop:1", "{{ .Values.image.repository }}:{{ .Values.image.tag }}")
+	for n := range templates {
+		templates[n] = parameters.Replace(templates[n])
+	}
+	c := chartOf(templates)
+	c.Values = valuesOf(j.WithT, "image: {repository: shop, tag: '1'}", defaults)
+	return c
+}
+
+func (j *journey) installTeamChart() {
+	install := action.NewInstall(j.release.config)
+	install.Namespace, install.ReleaseName, install.ServerSideApply = j.namespace, j.release.name, true
+	install.WaitStrategy, install.Timeout, install.DisableOpenAPIValidation = kube.HookOnlyStrategy, harness.Timeout, true
+	j.Expect(install.RunWithContext(j.t.Context(), j.teamChart("", oldManifests), nil)).Error().NotTo(HaveOccurred())
+	j.recordObjects()
+}
+
+// upgradeTo runs "helm upgrade --take-ownership --values=FILE --set=SET".
+func (j *journey) upgradeTo(c *chart.Chart, file, set string) error {
+	upgrade := action.NewUpgrade(j.release.config)
+	upgrade.Namespace, upgrade.TakeOwnership = j.namespace, true
+	upgrade.WaitStrategy, upgrade.Timeout, upgrade.DisableOpenAPIValidation = kube.HookOnlyStrategy, harness.Timeout, true
+	_, err := upgrade.RunWithContext(j.t.Context(), j.release.name, c, valuesOf(j.WithT, file, set))
+	return err
+}
+
+// adoptAsValues adopts the release, and converts the Application to a values file with the manual's command.
+func (j *journey) adoptAsValues() string {
+	j.Expect(j.adopt("--field-manager=helm")).To(And(ContainSubstring("deploy/samples/chart"), ContainSubstring("Adopt every release")))
+	j.Expect(j.application).NotTo(ContainSubstring("namespace:"))
+	manual, err := os.ReadFile(exampleChart + "/README.md")
+	j.Expect(err).NotTo(HaveOccurred())
+	script := regexp.MustCompile(`sed -n '(.*)'`).FindSubmatch(manual)
+	j.Expect(script).To(HaveLen(2))
+	sed := exec.CommandContext(j.t.Context(), "sed", "-n", string(script[1]))
+	sed.Stdin = strings.NewReader(j.application)
+	values, err := sed.Output()
+	j.Expect(err).NotTo(HaveOccurred())
+	return string(values)
+}
+
+func (j *journey) expectImage(image string) {
+	j.t.Helper()
+	j.run("wait", "web")
+	j.Expect(j.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", image)))
+}
+
+func adoptTwoReleases(one *journey) {
+	two := one.inNewNamespace("staging")
+	template := string(loadExample(one.WithT).Templates[0].Data)
+	const fallback = "applicationFallback=0.yaml"
+	both := func() *chart.Chart {
+		return one.teamChart(fallback, "{{ if not .Values.application }}"+oldManifests+"{{ end }}", template)
+	}
+	one.installTeamChart()
+	two.installTeamChart()
+	values := one.adoptAsValues()
+	one.Expect(one.upgradeTo(both(), values, "")).To(Succeed())
+
+	// The second release is not adopted yet. It keeps its objects with the old manifests, and is not upgraded without them.
+	two.Expect(two.upgradeTo(both(), "", "")).To(Succeed())
+	two.Expect(two.upgradeTo(two.teamChart("", template), "", "")).To(MatchError(ContainSubstring("application is empty")))
+	two.Expect(two.upgradeTo(two.teamChart("applicationFallback=deleted.yaml", template), "", "")).To(MatchError(ContainSubstring("deleted.yaml")))
+	two.Expect(two.upgradeTo(both(), values, "")).To(MatchError(ContainSubstring("Deployment web is not adopted")))
+	two.expectSameObjects()
+
+	two.Expect(two.upgradeTo(two.teamChart("", template), two.adoptAsValues(), "")).To(Succeed())
+	one.expectSameObjects()
+	one.Expect(one.upgradeTo(both(), values, "image.tag=20260101")).To(Succeed())
+	one.expectImage("shop:20260101")
+	one.Expect(one.upgradeTo(both(), values, "image.tag="+digest)).To(Succeed())
+	one.expectImage("shop@" + digest)
+	rollback := action.NewRollback(one.release.config)
+	rollback.ServerSideApply, rollback.WaitStrategy = "auto", kube.HookOnlyStrategy
+	one.Expect(rollback.Run(one.release.name)).To(Succeed())
+	one.expectImage("shop:20260101")
+	two.expectImage("shop:1")
+	two.expectSameObjects()
+}
+
+func switchToExampleChart(j *journey) {
+	j.installTeamChart()
+	j.Expect(j.upgradeTo(loadExample(j.WithT), "", "")).To(MatchError(ContainSubstring("application is empty")))
+	values := j.adoptAsValues()
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "")).To(Succeed())
+	j.expectImage("shop:1")
+	j.expectSameObjects()
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "image.tag=1.10")).To(Succeed())
+	j.expectImage("shop:1.10")
+}
