@@ -182,20 +182,7 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 	p.Application = application
 	started := slices.ContainsFunc(all, hasConsent)
 	if pl.Adopt || started {
-		// The document would lack the unknown fields, and its next apply would remove them.
-		if _, unread, _ := decode.Unstructured(application); len(unread) > 0 {
-			return kube.UnreadError(deployment.App, unread)
-		}
-		result := &conversion.Result{App: deployment.App}
-		if !pl.Adopt {
-			result.Notes = p.trackerNotes()
-		}
-		if p.Document, err = pl.document(result); err != nil {
-			return err
-		}
-	}
-	if pl.Adopt {
-		if err := p.FindConflicts(ctx, pl.Target(p.Client.Namespace)); err != nil {
+		if err := pl.describeStored(ctx, p, deployment.App); err != nil {
 			return err
 		}
 	}
@@ -227,6 +214,22 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		p.detail("Application " + p.Name + " exists, and its spec will not be changed.")
 	}
 	return nil
+}
+
+// describeStored adds the document of the stored Application to the plan and, for an adoption, its conflicts.
+func (pl *Planner) describeStored(ctx context.Context, p *Plan, app *v1alpha1.Application) (err error) {
+	// The document would lack the unknown fields, and its next apply would remove them.
+	if _, unread, _ := decode.Unstructured(p.Application); len(unread) > 0 {
+		return kube.UnreadError(app, unread)
+	}
+	result := &conversion.Result{App: app}
+	if !pl.Adopt {
+		result.Notes = p.trackerNotes()
+	}
+	if p.Document, err = pl.document(result); err != nil || !pl.Adopt {
+		return err
+	}
+	return p.FindConflicts(ctx, pl.Target(p.Client.Namespace))
 }
 
 // protectAdopted plans the keep annotations of a finished adoption, if a tool would delete one of its objects.
