@@ -16,12 +16,21 @@ func deploymentWith(spec, container string) string {
 
 func secretWith(content string) string { return "{apiVersion: v1, kind: Secret, " + content + "}" }
 
+func serviceWith(selector string) string {
+	return "{apiVersion: v1, kind: Service, spec: {ports: [{port: 80}], selector: {" + selector + "}}}"
+}
+
 var printedCommand = regexp.MustCompile(`(?m)^ +(kubectl .*)$`)
 
 func testPredictedCases(t *testing.T, c *predictionCluster) {
 	const tcp, http, variable = "readinessProbe: {tcpSocket: {port: 80}}", "readinessProbe: {httpGet: {port: 80}}", "env: [{name: A, value: x}]"
 	plain, eight, three := deploymentWith("", ""), deploymentWith("replicas: 8,", ""), deploymentWith("replicas: 3,", "")
 	placeholder, certificate := secretWith(`data: {tls.crt: ""}`), secretWith("data: {tls.crt: Y2VydA==}")
+	recreate := deploymentWith("strategy: {type: Recreate},", "")
+	twoKeys, oneKey := secretWith("stringData: {a: x, old: x}"), secretWith("stringData: {a: x}")
+	repeated := deploymentWith("", "env: [{name: K, value: a}, {name: A, value: x}, {name: K, value: b}]")
+	single := deploymentWith("", "env: [{name: A, value: x}, {name: K, value: b}]")
+	const syncFirst = "First sync the unchanged manifests server-side"
 	for n, test := range []struct {
 		name                          string
 		by                            deployer
@@ -31,6 +40,8 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 		output, has, lacks string
 		// remedied is the manifest after the printed advice, if that changes it.
 		remedied string
+		// corrects is set if a drift correction follows the edit, and fails if the upgrade fails without the remedy.
+		corrects, fails bool
 	}{
 		{name: "a dropped replica count is reset", by: helmServerSide, installed: eight, next: plain,
 			code: 1, output: "reset the replica count from 8 to 1", has: `"replicas":8`},
@@ -57,6 +68,43 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 		{name: "only the spelling of a quantity differs", by: helmServerSide, installed: plain, editor: "applier",
 			edit: deploymentWith("", "resources: {limits: {cpu: '2'}}"), next: deploymentWith("", "resources: {limits: {cpu: 2000m}}"),
 			code: 1, output: "(?s)2000m +2 .*Only the spelling differs", has: `"cpu":"2"`},
+		{name: "a patch removes the default that excludes Recreate", by: helmServerSide, installed: plain, next: recreate, fails: true,
+			code: 1, output: "(?s)rollingUpdate.*apply fails.*kubectl patch", has: "Recreate", lacks: "kubectl-patch"},
+		{name: "a patch removes the default that excludes OnDelete", by: fluxKustomize, installed: strings.Replace(plain, "Deployment", "StatefulSet", 1),
+			next: strings.Replace(deploymentWith("updateStrategy: {type: OnDelete},", ""), "Deployment", "StatefulSet", 1), fails: true,
+			code: 1, output: "(?s)rollingUpdate.*apply fails.*kubectl patch", has: "OnDelete"},
+		{name: "a HelmRelease stays server-side after a drift correction", by: fluxHelm, installed: eight, editor: "kubectl-patch", edit: three,
+			corrects: true, next: deploymentWith("replicas: 8, strategy: {type: Recreate},", ""), fails: true,
+			code: 1, output: "rollingUpdate.*apply fails", has: "Recreate"},
+		{name: "a corrected value changes without a problem", by: fluxHelm, installed: eight, editor: "kubectl-patch", edit: three,
+			corrects: true, next: three, output: "No conflicts", has: `"replicas":3`},
+		{name: "a corrected key stays when the chart drops it", by: fluxHelm, installed: secretWith("data: {a: eA==, old: eA==}"), editor: "kubectl-patch",
+			edit: secretWith("data: {old: eQ==}"), corrects: true, next: secretWith("data: {a: eA==}"), code: 1, output: "data.old.*stays", lacks: `"old"`},
+		{name: "a corrected probe handler excludes the chart's", by: fluxHelm, installed: deploymentWith("", tcp), editor: "kubectl-patch",
+			edit: deploymentWith("", "readinessProbe: {tcpSocket: {port: 81}}"), corrects: true, next: deploymentWith("", http), fails: true,
+			code: 1, output: "tcpSocket.*apply fails", has: "httpGet"},
+		{name: "Argo CD cannot change its method and a probe's handler at once", by: argoSwitching, installed: deploymentWith("", http),
+			next: deploymentWith("", tcp), fails: true, code: 1, output: "(?s)httpGet.*apply fails.*" + syncFirst, has: "tcpSocket"},
+		{name: "Argo CD cannot change its method and a variable's source at once", by: argoSwitching, installed: deploymentWith("", variable),
+			next: deploymentWith("", "env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"), fails: true,
+			code: 1, output: "(?s)apply fails.*" + syncFirst, has: "valueFrom"},
+		{name: "Argo CD cannot change its method and the strategy at once", by: argoSwitching, installed: plain, next: recreate, fails: true,
+			code: 1, output: "(?s)apply fails.*" + syncFirst + ".*kubectl patch", has: "Recreate"},
+		{name: "Argo CD changes its method and a value at once", by: argoSwitching, installed: eight, next: three, output: "No conflicts", has: `"replicas":3`},
+		{name: "client-side Argo CD leaves a key of stringData", by: argoClientSide, installed: twoKeys, next: oneKey,
+			code: 1, output: "data.old.*stays", has: `"a":"eA=="`, lacks: `"old"`},
+		{name: "client-side Helm leaves a key of stringData", by: helmClientSide, installed: twoKeys, next: oneKey,
+			code: 1, output: "data.old.*stays", has: `"a":"eA=="`, lacks: `"old"`},
+		{name: "client-side Helm keeps a repeated variable", by: helmClientSide, installed: repeated, next: repeated, output: "No conflicts", has: `"value":"b"`},
+		{name: "client-side Helm deletes both entries of a repeated variable", by: helmClientSide, installed: repeated, next: single,
+			code: 1, output: `(?s)env\[name="K"\].*--server-side=true`, has: `"value":"b"`, lacks: `"value":"a"`},
+		{name: "client-side Argo CD deletes both entries of a repeated variable", by: argoClientSide, installed: repeated, next: single,
+			code: 1, output: `(?s)env\[name="K"\].*apply server-side`, has: `"value":"b"`, lacks: `"value":"a"`},
+		{name: "a selector that a controller has extended goes into the chart", by: helmServerSide, installed: serviceWith("a: b"), editor: "injector",
+			edit: serviceWith("c: d"), next: serviceWith("a: b"), fails: true, remedied: serviceWith("a: b, c: d"),
+			code: 1, output: `(?s)selector\n +To keep the live value.*a new installation then lacks`, has: `"selector":{"a":"b","c":"d"}`},
+		{name: "a controller's finalizer is not listed", by: helmServerSide, installed: oneKey, editor: "applier",
+			edit: secretWith("metadata: {finalizers: [example.com/keep]}"), next: oneKey, output: `^No conflicts[^"]*$`, has: "example.com/keep"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
@@ -66,20 +114,34 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 			if test.editor != "" {
 				g.Expect(d.edit(ctx, test.editor, parseNamed(name, test.edit))).To(Succeed())
 			}
+			if test.corrects {
+				g.Expect(d.correctDrift(ctx)).To(Succeed())
+			}
 			d.manifest = parseNamed(name, test.next)
 			r := c.run(ctx, d.conflictsCommand(), d.text())
 			t.Log("\n" + r.stdout + r.stderr)
 			g.Expect(r.code).To(Equal(test.code))
 			g.Expect(r.stdout + r.stderr).To(And(MatchRegexp(test.output), Not(ContainSubstring("Y2VydA"))))
-			if test.remedied != "" {
+			if test.fails {
+				g.Expect(d.upgrade(ctx)).NotTo(Succeed())
+			}
+			if strings.Contains(r.stdout, syncFirst) {
+				d.manifest = parseNamed(name, test.installed)
+				g.Expect(d.upgrade(ctx)).To(Succeed())
+				d.manifest = parseNamed(name, test.next)
+			}
+			if test.editor == "rotator" {
 				transfer := c.run(ctx, "kubectl application transfer secret/"+name+" --from=rotator --to=helm --dry-run=client -f -", d.text())
 				g.Expect(transfer.stdout).To(And(MatchRegexp(`erases the live values.*\n  .data.tls.crt`), Not(ContainSubstring("Y2VydA"))))
-				d.manifest = parseNamed(name, test.remedied)
 			}
-			for _, command := range printedCommand.FindAllStringSubmatch(r.stdout, -1) {
+			commands := printedCommand.FindAllStringSubmatch(r.stdout, -1)
+			if test.remedied != "" { // the commands belong to another remedy
+				d.manifest, commands = parseNamed(name, test.remedied), nil
+			}
+			for _, command := range commands {
 				g.Expect(c.run(ctx, command[1], "y\n").code).To(BeZero(), command[1])
 			}
-			d.switches = d.switches || strings.Contains(r.stdout, "Then upgrade with --server-side=true")
+			d.switches = d.switches || strings.Contains(r.stdout, "Then upgrade with --server-side=true") || strings.Contains(r.stdout, "Then apply server-side")
 			g.Expect(d.upgrade(ctx)).To(Succeed())
 			upgraded, err := d.read(ctx)
 			g.Expect(err).NotTo(HaveOccurred())

@@ -16,6 +16,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -31,6 +32,19 @@ var randomShapes = []string{
 	`{apiVersion: v1, kind: Secret, metadata: {labels: {fixed: x, <a: "#">}}, data: {fixed: eA==, <a: "",|a: YWJ#,> <b.c: YWJ#>}}`,
 	`{apiVersion: v1, kind: Service, spec: {<selector: {app: a#},> ports: [{name: a, port: 80, <targetPort: 8#>}, <{name: b, port: 81, targetPort: 9#}>]}}`,
 	`{apiVersion: example.com/v1, kind: Widget, spec: {<size: #,> <atomic: [#, #],> parts: [{name: fixed}, <{name: a, weight: #}>]}}`,
+	`{apiVersion: v1, kind: Secret, stringData: {fixed: x, <a: abc#,> <b: abc#>}}`,
+	deploymentWith("<strategy: {type: Recreate},>", `env: [{name: K, value: "#"}, <{name: A, value: "#"},> `+repetition+`]`),
+}
+
+// repetition sets a variable again, which only a client-side apply accepts.
+const repetition = `<{name: K, value: "#"}>`
+
+// shapeFor returns a shape that a method can apply.
+func shapeFor(shape string, clientSide bool) string {
+	if clientSide {
+		return shape
+	}
+	return strings.ReplaceAll(shape, repetition, "")
 }
 
 func randomManifest(random *rand.Rand, shape, name string) *unstructured.Unstructured {
@@ -94,9 +108,11 @@ func TestPredictions(t *testing.T) {
 	c := startPredictionCluster(t)
 	t.Run("known cases", func(t *testing.T) { testPredictedCases(t, c) })
 	t.Run("random upgrades", func(t *testing.T) {
-		seeds, err := strconv.Atoi(cmp.Or(os.Getenv("CONFLICTS_SEEDS"), "40"))
+		seeds, err := strconv.Atoi(cmp.Or(os.Getenv("CONFLICTS_SEEDS"), "42")) // each shape with each deployer
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
-		results, deployers := &tally{counts: map[string]int{}}, []deployer{helmServerSide, helmClientSide, helmSwitching, fluxKustomize}
+		results := &tally{counts: map[string]int{}}
+		// The numbers of deployers and shapes must have no common divisor, or some pairs never occur.
+		deployers := []deployer{helmServerSide, helmClientSide, helmSwitching, fluxKustomize, helmReverting, fluxHelm}
 		t.Cleanup(func() {
 			t.Logf("%d seeds: %d false all-clears, %d false alarms; all outcomes: %v",
 				seeds, results.counts[falseAllClear], results.counts[falseAlarm], results.counts)
@@ -145,16 +161,21 @@ func testBatch(t *testing.T, c *predictionCluster, by deployer, seeds []int, res
 func newTrial(t *testing.T, c *predictionCluster, by deployer, seed int, prefix string) *trial {
 	g, ctx, random := NewWithT(t), t.Context(), rand.New(rand.NewPCG(1, uint64(seed)))
 	shape, name := randomShapes[seed%len(randomShapes)], fmt.Sprint(prefix, "-", seed)
-	d, err := c.install(ctx, by, randomManifest(random, shape, name))
+	d, err := c.install(ctx, by, randomManifest(random, shapeFor(shape, by.bornClientSide), name))
 	g.Expect(err).NotTo(HaveOccurred())
 	for range random.IntN(3) {
 		editor := []string{"kubectl-edit", "controller", "applier"}[random.IntN(3)]
-		if err := d.edit(ctx, editor, randomManifest(random, shape, name)); !apierrors.IsInvalid(err) { // invalid with two probe handlers
+		if err := d.edit(ctx, editor, randomManifest(random, shapeFor(shape, false), name)); !apierrors.IsInvalid(err) { // invalid with two probe handlers
+			g.Expect(err).NotTo(HaveOccurred())
+		}
+	}
+	if by == fluxHelm && random.IntN(4) > 0 {
+		if err := d.correctDrift(ctx); !apierrors.IsInvalid(err) {
 			g.Expect(err).NotTo(HaveOccurred())
 		}
 	}
 	tr := &trial{deployed: d, previous: d.manifest}
-	d.manifest = randomManifest(random, shape, name)
+	d.manifest = randomManifest(random, shapeFor(shape, by.upgradesClientSide()), name)
 	tr.before, err = d.read(ctx)
 	g.Expect(err).NotTo(HaveOccurred())
 	return tr
@@ -204,7 +225,7 @@ func lists(predictions []predictedField, effect, field string) bool {
 
 // isAnnounced reports whether a note warns that a client-side upgrade may delete a field, which only Helm's record shows.
 func (tr *trial) isAnnounced(field string) bool {
-	return tr.bornClientSide && !tr.switches &&
+	return tr.upgradesClientSide() &&
 		slices.ContainsFunc(tr.notes, func(p predictedField) bool { return p.Estimate && isAtOrInside(field, p.Field) })
 }
 
@@ -218,7 +239,7 @@ func (tr *trial) effects(after *unstructured.Unstructured) map[string]string {
 		if _, isMap := old.(map[string]any); isMap && name != "selector" || slices.Contains(defaulted, name) {
 			continue
 		}
-		switch isDropped := ownership.ValueAt(tr.previous.Object, path) != nil && ownership.ValueAt(tr.manifest.Object, path) == nil; {
+		switch isDropped := sets(tr.previous, path) && !sets(tr.manifest, path); {
 		case !reflect.DeepEqual(old, ownership.ValueAt(after.Object, path)):
 			if !ownership.IsKey(path) {
 				effects[path.String()] = "Overwritten"
@@ -229,11 +250,69 @@ func (tr *trial) effects(after *unstructured.Unstructured) map[string]string {
 			effects[path.String()] = "NotInManifest"
 		}
 	}
+	tr.addOwnEffects(effects, after)
 	replicas := fieldpath.MakePathOrDie("spec", "replicas")
 	if ownership.ValueAt(tr.manifest.Object, replicas) == nil && ownership.ValueAt(tr.before.Object, replicas) != ownership.ValueAt(after.Object, replicas) {
 		effects[replicas.String()] = "ReplicasReset"
 	}
 	return effects
+}
+
+// sets reports whether a manifest sets a field of the stored object.
+func sets(manifest *unstructured.Unstructured, path fieldpath.Path) bool {
+	isText := len(path) == 2 && path[0].String() == ".data" &&
+		ownership.ValueAt(manifest.Object, fieldpath.Path{fieldpath.FieldNameElement("stringData"), path[1]}) != nil
+	return isText || ownership.ValueAt(manifest.Object, path) != nil
+}
+
+// addOwnEffects adds the effects that need no other manager: a dropped field that stays after a drift correction or in a
+// Secret's data, and a variable that does not get the manifest's value.
+func (tr *trial) addOwnEffects(effects map[string]string, after *unstructured.Unstructured) {
+	candidates := managedfields.Recorded(tr.before).Filter(func(e managedfields.Entry) bool {
+		return e.Name == fluxHelm.manager && e.Operation == metav1.ManagedFieldsOperationUpdate
+	}).AllFields().Union(fieldpath.NewSet())
+	texts, _, _ := unstructured.NestedMap(tr.previous.Object, "stringData")
+	for key := range texts {
+		candidates.Insert(fieldpath.MakePathOrDie("data", key))
+	}
+	for path := range candidates.Leaves().All() {
+		if field := path.String(); effects[field] == "" && field != ".spec.replicas" && sets(tr.previous, path) && !sets(tr.manifest, path) && sets(after, path) {
+			effects[field] = "Stays"
+		}
+	}
+	if desired := variablesOf(tr.manifest); lastK(desired) != nil && !reflect.DeepEqual(lastK(desired), lastK(variablesOf(after))) {
+		effects[variableK] = "Overwritten"
+	}
+}
+
+const variableK = `.spec.template.spec.containers[name="c"].env[name="K"]`
+
+var containerPath = fieldpath.MakePathOrDie("spec", "template", "spec", "containers", 0)
+
+func variablesOf(object *unstructured.Unstructured) []any {
+	container, _ := ownership.ValueAt(object.Object, containerPath).(map[string]any)
+	variables, _ := container["env"].([]any)
+	return variables
+}
+
+func isK(variable any) bool { return variable.(map[string]any)["name"] == "K" }
+
+// lastK returns the entry of the variable K that takes effect.
+func lastK(variables []any) any {
+	for _, variable := range slices.Backward(variables) {
+		if isK(variable) {
+			return variable
+		}
+	}
+	return nil
+}
+
+// dropRepetition keeps one entry of the variable K in the manifest, as Server-Side Apply requires.
+func (tr *trial) dropRepetition() {
+	variables := variablesOf(tr.manifest)
+	if last := lastK(variables); last != nil {
+		ownership.ValueAt(tr.manifest.Object, containerPath).(map[string]any)["env"] = append(slices.DeleteFunc(variables, isK), last)
+	}
 }
 
 func (tr *trial) compareWithUpgrade(t *testing.T, results *tally) {
@@ -313,6 +392,9 @@ func (tr *trial) followRemedies(t *testing.T) (followed bool) {
 			tr.kept = append(tr.kept, item.Field)
 		} else {
 			tr.givenUp = append(tr.givenUp, item.Field)
+		}
+		if resolution.ServerSide {
+			tr.dropRepetition()
 		}
 		tr.switches, followed = tr.switches || resolution.ServerSide, true
 	}

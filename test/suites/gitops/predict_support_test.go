@@ -6,15 +6,19 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"os/exec"
 	"strings"
 	"testing"
 
 	"github.com/fluxcd/pkg/ssa"
 	. "github.com/onsi/gomega"
+	"helm.sh/helm/v4/pkg/action"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -24,9 +28,9 @@ import (
 
 // predictionCluster is an API server without controllers or the operator, with the plugin and the deployment tools.
 type predictionCluster struct {
-	client client.Client
-	helm   *helmCluster
-	flux   *ssa.ResourceManager
+	client               client.Client
+	helm, helmController *helmCluster
+	flux                 *ssa.ResourceManager
 	// shell is the start of each script. It defines kubectl, which runs the plugin directly to save a process.
 	shell string
 	env   []string
@@ -52,11 +56,27 @@ func startPredictionCluster(t *testing.T) *predictionCluster {
 	}
 	c.helm, err = newHelmCluster(server.Config())
 	g.Expect(err).NotTo(HaveOccurred())
+	renamed := rest.CopyConfig(server.Config())
+	renamed.Wrap(func(next http.RoundTripper) http.RoundTripper { return asHelmController{next} })
+	c.helmController, err = newHelmCluster(renamed)
+	g.Expect(err).NotTo(HaveOccurred())
 	c.client, err = client.New(c.helm.config, client.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
 	c.flux = ssa.NewResourceManager(c.client, nil, ssa.Owner{Field: "kustomize-controller", Group: "kustomize.toolkit.fluxcd.io"})
 	g.Eventually(func() string { return c.run(ctx, "kubectl get --raw=/openapi/v3", "").stdout }, harness.Timeout).Should(ContainSubstring("example.com/v1"))
 	return c
+}
+
+// asHelmController renames the field manager of each request, because Helm's library has one name for the whole process.
+type asHelmController struct{ next http.RoundTripper }
+
+func (a asHelmController) RoundTrip(request *http.Request) (*http.Response, error) {
+	if query := request.URL.Query(); query.Has("fieldManager") {
+		query.Set("fieldManager", fluxHelm.manager)
+		request = request.Clone(request.Context())
+		request.URL.RawQuery = query.Encode()
+	}
+	return a.next.RoundTrip(request)
 }
 
 type shellResult struct {
@@ -80,12 +100,19 @@ type deployer struct {
 	name, manager string
 	// bornClientSide is set if Helm installs client-side, and switches if the upgrade has --server-side=true.
 	bornClientSide, switches bool
+	// reverts is set if the upgrade has --server-side=false, unless a remedy switches it.
+	reverts bool
 }
 
 var (
 	helmServerSide = deployer{name: "Helm server-side", manager: "helm"}
 	helmClientSide = deployer{name: "Helm client-side", manager: "helm", bornClientSide: true}
 	helmSwitching  = deployer{name: "Helm switching to server-side", manager: "helm", bornClientSide: true, switches: true}
+	helmReverting  = deployer{name: "Helm switching to client-side", manager: "helm", reverts: true}
+	fluxHelm       = deployer{name: "Flux with a HelmRelease", manager: "helm-controller"}
+	// Argo CD syncs with the code of kubectl apply.
+	argoClientSide = deployer{name: "Argo CD client-side", manager: "argocd-controller", bornClientSide: true}
+	argoSwitching  = deployer{name: "Argo CD switching to server-side", manager: "argocd-controller", bornClientSide: true, switches: true}
 	fluxKustomize  = deployer{name: "Flux", manager: "kustomize-controller"}
 )
 
@@ -93,11 +120,15 @@ func (d deployer) conflictsCommand() string {
 	command := "kubectl application conflicts -f - --field-manager=" + d.manager
 	if d.switches {
 		command += " --server-side"
+	} else if d.reverts {
+		command += " --server-side=false"
 	}
 	return command
 }
 
-// deployed is one object in the namespace default, which is a Helm release of its own unless Flux applies it.
+func (d deployer) upgradesClientSide() bool { return (d.bornClientSide || d.reverts) && !d.switches }
+
+// deployed is one object in the namespace default, which is a Helm release of its own if Helm applies it.
 type deployed struct {
 	deployer
 	cluster  *predictionCluster
@@ -110,7 +141,14 @@ func (c *predictionCluster) install(ctx context.Context, by deployer, manifest *
 	if by == fluxKustomize {
 		return d, d.upgrade(ctx)
 	}
-	if d.release, err = c.helm.release(metav1.NamespaceDefault, manifest.GetName()); err != nil {
+	if by.manager == argoClientSide.manager {
+		return d, d.sync(ctx, false)
+	}
+	helm := c.helm
+	if by == fluxHelm {
+		helm = c.helmController
+	}
+	if d.release, err = helm.release(metav1.NamespaceDefault, manifest.GetName()); err != nil {
 		return nil, err
 	}
 	return d, d.release.install(ctx, !by.bornClientSide, d.text())
@@ -123,8 +161,14 @@ func (d *deployed) text() string {
 
 func (d *deployed) upgrade(ctx context.Context) error {
 	switch {
-	case d.switches:
-		return d.release.upgradeAs(ctx, true, d.text())
+	case d.manager == argoClientSide.manager:
+		return d.sync(ctx, d.switches)
+	case d.manager == fluxHelm.manager:
+		upgrade := action.NewUpgrade(d.release.config)
+		upgrade.ForceConflicts = true
+		return d.release.runUpgrade(ctx, upgrade, []string{d.text()})
+	case d.switches || d.reverts:
+		return d.release.upgradeAs(ctx, d.switches, d.text())
 	case d.release != nil:
 		return d.release.upgrade(ctx, d.text())
 	}
@@ -137,6 +181,31 @@ func (d *deployed) upgrade(ctx context.Context) error {
 	}
 	_, err := d.cluster.flux.Apply(ctx, d.manifest.DeepCopy(), options)
 	return err
+}
+
+func (d *deployed) sync(ctx context.Context, serverSide bool) error {
+	command := fmt.Sprintf("kubectl apply --validate=false -f - --field-manager=%s --server-side=%t --force-conflicts=%[2]t", d.manager, serverSide)
+	if r := d.cluster.run(ctx, command, d.text()); r.code != 0 {
+		return errors.New(r.stderr)
+	}
+	return nil
+}
+
+// correctDrift does what helm-controller does: it writes the result of a forced dry-run apply with an Update operation.
+func (d *deployed) correctDrift(ctx context.Context) error {
+	live, err := d.read(ctx)
+	if err != nil {
+		return err
+	}
+	desired := d.manifest.DeepCopy()
+	desired.SetAnnotations(live.GetAnnotations())
+	desired.SetLabels(labels.Merge(desired.GetLabels(), labels.Set{"app.kubernetes.io/managed-by": "Helm"}))
+	owner := client.FieldOwner(d.manager)
+	if err := d.cluster.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), owner, client.ForceOwnership, client.DryRunAll); err != nil {
+		return err
+	}
+	desired.SetManagedFields(live.GetManagedFields())
+	return d.cluster.client.Update(ctx, desired, owner)
 }
 
 func (d *deployed) read(ctx context.Context) (*unstructured.Unstructured, error) {

@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -39,6 +40,8 @@ type option struct {
 	to   string
 	// deletesKeys is set if the command deletes keys of a Secret.
 	deletesKeys bool
+	// patch is a merge patch to send before the transfers. They then concern the field that it sets, which is patched.
+	patch, patched string
 }
 
 type advised struct {
@@ -63,6 +66,11 @@ func (a adviser) optionsFor(f *toolapply.Finding) []option {
 		return a.forReset(f)
 	case f.Effect == toolapply.Stays:
 		return a.forLeftover(f)
+	case f.IsRepeated:
+		return []option{a.needsServerSide(option{Resolution: Resolution{Outcome: UseDesired, Description: "The key is repeated in the list, so a " +
+			"client-side patch deletes all its entries or changes the wrong one. Keep exactly one entry in the manifest"}})}
+	case f.NeedsMigration || f.NeedsPatch:
+		options = a.forOwnExclusion(f)
 	case f.InManifest:
 		options = a.forDifferentValue(f)
 	case f.Effect == toolapply.Fails:
@@ -103,10 +111,15 @@ func (a adviser) forDifferentValue(f *toolapply.Finding) []option {
 			a.take(f, "Transfer the field to %q. Warning: its next apply then erases the live value"),
 		}
 	case anyOwner(f, keepsWriting):
-		return []option{
-			a.leave(f, "Remove the field from the manifest, if "+ownersOf(f)+" keeps writing it"),
+		options := []option{
+			a.leave(f, "Remove the field from the manifest, if "+ownersOf(f)+" keeps writing it. Warning: a new installation then lacks "+
+				"the manifest's value, and has only what that manager writes"),
 			a.take(f, "If the owner has stopped writing, transfer the field to %q. Warning: its next apply then overwrites the live value"),
 		}
+		if f.IsComposite() { // the owner has probably added to the manifest's value, and would not restore the rest
+			return append([]option{setLive}, options...)
+		}
+		return options
 	}
 	return []option{setLive, take}
 }
@@ -122,6 +135,45 @@ func (a adviser) forExclusion(f *toolapply.Finding) []option {
 		return []option{adapt, remove}
 	}
 	return []option{remove, adapt}
+}
+
+// patchManager is the default field manager of kubectl patch.
+const patchManager = "kubectl-patch"
+
+// forOwnExclusion resolves a field that is invalid together with the manifest, and that no other manager owns.
+func (a adviser) forOwnExclusion(f *toolapply.Finding) []option {
+	o := option{Resolution: Resolution{Outcome: UseDesired}}
+	o.Description = "The field has no owner, as is usual for a default, so no apply removes it. Remove it with a patch"
+	if f.NeedsMigration {
+		verb := "apply"
+		if a.Method.Tool == tools.ArgoCD {
+			verb = "sync"
+		}
+		o.ServerSide = true
+		o.Description = fmt.Sprintf("First %s the unchanged manifests server-side, and only then this change: %s takes over the fields of "+
+			"its client-side applies only after a Server-Side Apply has succeeded", verb, a.Method.Name)
+		if f.NeedsPatch {
+			o.Description += ". The API server restores this field as a default, so remove it between the two steps with a patch"
+		}
+	}
+	if f.NeedsPatch {
+		o.Description += fmt.Sprintf(", which also sets %s", f.Excludes)
+		o.patch, o.patched = exclusionPatch(f), f.Excludes.String()
+		if !a.Method.ClientSide { // otherwise a later change of that field would conflict with the patch
+			o.from, o.to = []string{patchManager}, a.Method.Manager
+		}
+	}
+	return []option{o}
+}
+
+// exclusionPatch returns the merge patch that removes a finding's field, and sets the field that excludes it.
+func exclusionPatch(f *toolapply.Finding) string {
+	last := len(f.Path) - 1
+	patch := map[string]any{*f.Path[last].FieldName: nil, *f.Excludes[last].FieldName: f.Desired}
+	for _, element := range slices.Backward(f.Path[:last]) {
+		patch = map[string]any{*element.FieldName: patch}
+	}
+	return words.Value(patch, "")
 }
 
 // forDeletion resolves a value of another manager that the apply deletes, or resets to its default.
@@ -216,12 +268,23 @@ func (a adviser) needsServerSide(o option) option {
 // resolutions returns the options with their commands for the given fields.
 func (a adviser) resolutions(options []option, paths ...fieldpath.Path) (all []Resolution) {
 	for _, o := range options {
+		var fields []string
+		for _, path := range paths {
+			fields = append(fields, "--field="+path.String())
+		}
+		if o.patch != "" {
+			o.Commands, fields = []string{a.target.Kubectl("patch", a.reference, "--type=merge", "--patch="+o.patch)}, []string{"--field=" + o.patched}
+		}
+		transfer := func(from, to string) {
+			args := []string{"application", "transfer", a.reference, "--from=" + from, "--to=" + to}
+			o.Commands = append(o.Commands, a.target.Kubectl(append(args, fields...)...))
+		}
 		for _, from := range o.from {
-			args := []string{"application", "transfer", a.reference, "--from=" + from, "--to=" + o.to}
-			for _, path := range paths {
-				args = append(args, "--field="+path.String())
+			if from == o.to { // a drift correction has the tool's name, and a transfer needs two names
+				transfer(from, toolapply.Handover)
+				from = toolapply.Handover
 			}
-			o.Commands = append(o.Commands, a.target.Kubectl(args...))
+			transfer(from, o.to)
 		}
 		if o.deletesKeys {
 			keys := map[string]*string{}

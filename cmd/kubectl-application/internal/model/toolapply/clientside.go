@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -31,16 +33,18 @@ func (p *prediction) applyClientSide(ctx context.Context) (*unstructured.Unstruc
 	if p.Method.UsesHelm() && !isBuiltIn(p.Live) {
 		p.estimate("client-side Helm overwrites a field of a custom resource only if the chart changes it, which this result assumes")
 	}
-	merged, err := mergeClientSide(previous, p.stored, p.Live, !p.Method.UsesHelm())
+	merged, err := mergeClientSide(previous, p.manifest, p.Live, !p.Method.UsesHelm())
 	if err != nil && isSecret(p.Live) {
 		return nil, errors.New("the client-side patch cannot be computed") // the error would quote the data
 	} else if err != nil {
 		return nil, fmt.Errorf("computing the client-side patch: %w", err)
 	}
-	after, err := p.admitOrBlame(ctx, merged)
+	after, err := p.admitOrBlame(ctx, AsStored(merged))
 	if err != nil {
 		return nil, p.rejected(err)
 	}
+	p.findLostRepetitions(after)
+	p.findLeftoverKeys(previous)
 	return after, nil
 }
 
@@ -50,12 +54,12 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 	if !p.Method.UsesHelm() {
 		p.estimate(p.Method.Name + " applies client-side, so its patch was computed from the annotation " + corev1.LastAppliedConfigAnnotation)
 		previous, _ := lastApplied(p.Live) // the result is an estimate even with a valid annotation
-		return AsStored(&unstructured.Unstructured{Object: previous}).Object, nil
+		return previous, nil
 	}
 	p.estimate("Helm upgrades this release client-side, with a patch from its previous manifest, which this command does not read")
 	live := kube.WithoutServerMetadata(p.Live)
 	delete(live.Object, "status")
-	whole, err := ownership.NewIntent(p.schemas, p.intent.Manager(), live)
+	whole, err := ownership.NewIntent(p.schemas, p.intent.Manager(), p.withoutRepetitions(live))
 	if err != nil {
 		return nil, err
 	}
@@ -67,11 +71,47 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 			others.Insert(path.Copy())
 		}
 	}
-	previous, err := whole.WithoutFields(others)
+	owned, err := whole.WithoutFields(others)
 	if err != nil {
 		return nil, err
 	}
-	return previous.Object().Object, nil
+	previous := owned.Object().Object
+	p.restoreRepetitions(previous)
+	if isSecret(live) {
+		p.restoreStringData(previous)
+	}
+	return previous, nil
+}
+
+// restoreStringData adds stringData to the approximation of Helm's previous manifest. An Update entry records each key
+// under data, so its keys are assumed to stem from stringData unless the new manifest has only data.
+func (p *prediction) restoreStringData(previous map[string]any) {
+	usesText, usesData := p.manifest.Object["stringData"] != nil, p.manifest.Object["data"] != nil
+	texts := map[string]any{}
+	for _, entry := range p.Method.Deployed(p.Live) {
+		mayBeText := entry.Operation == metav1.ManagedFieldsOperationUpdate && (usesText || !usesData)
+		for path := range entry.Fields.All() {
+			if len(path) == 2 && (path[0].Equals(stringDataField) || mayBeText && path[0].Equals(dataField)) {
+				texts[nameOf(path)] = ""
+			}
+		}
+	}
+	if usesText {
+		delete(previous, "data")
+	}
+	previous["stringData"] = texts
+}
+
+// findLeftoverKeys records the keys that have left a Secret's stringData. The patch removes them only from stringData,
+// which is never stored.
+func (p *prediction) findLeftoverKeys(previous map[string]any) {
+	texts, _ := previous["stringData"].(map[string]any)
+	for _, key := range slices.Sorted(maps.Keys(texts)) {
+		finding := p.finding(Stays, fieldpath.Path{dataField, fieldpath.FieldNameElement(key)}, nil)
+		if isSecret(p.Live) && finding.Live != nil && !finding.InManifest && len(p.othersWithin(finding.Path)) == 0 {
+			p.add(finding)
+		}
+	}
 }
 
 // lastApplied returns the manifest that client-side kubectl has recorded in an object. It is empty if there is none,

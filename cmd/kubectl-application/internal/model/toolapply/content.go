@@ -52,6 +52,17 @@ func IsBlank(v any) bool {
 	return ownership.IsEmpty(v)
 }
 
+func isScalar(v any) bool {
+	switch v.(type) {
+	case string, bool, int64, float64:
+		return true
+	}
+	return false
+}
+
+// IsComposite reports whether a finding concerns a map or a list that has one owner as a whole, such as a selector.
+func (f *Finding) IsComposite() bool { return f.Live != nil && !isScalar(f.Live) }
+
 func equal(a, b any) bool {
 	return value.Equals(value.NewValueInterface(a), value.NewValueInterface(b))
 }

@@ -44,3 +44,8 @@ func isDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 	}
 	return record.IsDefault(path, current) || slices.ContainsFunc(workloadDefaults[name], func(known any) bool { return equal(known, current) })
 }
+
+// isRestored reports whether the API server sets a field again after an apply has removed it.
+func isRestored(live *unstructured.Unstructured, path fieldpath.Path) bool {
+	return isBuiltIn(live) && nameOf(path) == "rollingUpdate" || isDefault(live, path)
+}

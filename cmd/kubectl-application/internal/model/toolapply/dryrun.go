@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -50,15 +51,23 @@ func (p *prediction) admit(ctx context.Context, merged *unstructured.Unstructure
 	return admitted, err
 }
 
-// admitOrBlame is like admit. If the object is invalid only because of other managers' fields, it records those as
-// findings, and returns the object without them.
+// admitOrBlame is like admit. If the object is invalid only because of fields that the manifest lacks, it records
+// those as findings, and returns the object without them.
 func (p *prediction) admitOrBlame(ctx context.Context, merged *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	after, rejection := p.admit(ctx, merged)
 	if !apierrors.IsInvalid(rejection) {
 		return after, rejection
 	}
 	// The server's error names no owner, and often not the other field. So remove parts until the object is valid.
-	parts := p.foreignParts(merged, func(managedfields.Entry, fieldpath.Path) bool { return true })
+	unmigrated := p.owners.Filter(func(e managedfields.Entry) bool {
+		return p.Method.Wrote(e) && p.Method.Absorbs(e) && !p.Method.AbsorbsFirst(e)
+	})
+	parts := p.partsOutsideManifest(merged, slices.Concat(p.others(), unmigrated), func(managedfields.Entry, fieldpath.Path) bool { return true })
+	for _, part := range p.besideChangedFields(merged, nil) {
+		if !slices.ContainsFunc(parts, part.Equals) {
+			parts = append(parts, part)
+		}
+	}
 	isValidWithout := func(parts ...fieldpath.Path) bool {
 		admitted, err := p.admit(ctx, without(merged, parts...))
 		if err == nil {
@@ -78,12 +87,57 @@ func (p *prediction) admitOrBlame(ctx context.Context, merged *unstructured.Unst
 	}
 	for _, part := range parts {
 		finding := p.finding(Fails, part, p.othersWithin(part))
-		if finding.Excludes = p.addedSibling(part); finding.Excludes != nil {
+		finding.Excludes = p.addedSibling(part)
+		if len(finding.Owners) == 0 {
+			finding.Owners = unmigrated.Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, part) })
+			finding.NeedsMigration = len(finding.Owners) > 0
+			if changed := p.changedField(part[:len(part)-1]); changed != nil && (!finding.NeedsMigration || isRestored(p.Live, part)) {
+				finding.Excludes, finding.NeedsPatch = changed, true
+			}
+		}
+		if finding.Excludes != nil {
 			finding.Desired = ownership.ValueAt(p.stored.Object, finding.Excludes)
 		}
 		p.add(finding)
 	}
 	return after, nil
+}
+
+// besideChangedFields returns the fields below parent that the manifest lacks, and whose map has a changedField. An
+// example is the defaulted rollingUpdate beside a new type of strategy.
+func (p *prediction) besideChangedFields(merged *unstructured.Unstructured, parent fieldpath.Path) (parts []fieldpath.Path) {
+	fields, _ := ownership.ValueAt(merged.Object, parent).(map[string]any)
+	hasChanged := p.changedField(parent) != nil
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		if path := append(parent.Copy(), fieldpath.FieldNameElement(name)); ownership.ValueAt(p.stored.Object, path) != nil {
+			parts = append(parts, p.besideChangedFields(merged, path)...)
+		} else if hasChanged {
+			parts = append(parts, path)
+		}
+	}
+	return parts
+}
+
+// changedField returns the scalar by which the manifest selects another variant of a map in the spec: its type, or else
+// the only one that changes. It returns nil inside a list, which a merge patch cannot address.
+func (p *prediction) changedField(parent fieldpath.Path) fieldpath.Path {
+	if len(parent) == 0 || nameOf(parent[:1]) != "spec" || slices.ContainsFunc(parent, func(e fieldpath.PathElement) bool { return e.FieldName == nil }) {
+		return nil
+	}
+	fields, _ := ownership.ValueAt(p.stored.Object, parent).(map[string]any)
+	var changed []fieldpath.Path
+	for name, desired := range fields {
+		if path := append(parent.Copy(), fieldpath.FieldNameElement(name)); isScalar(desired) && !equal(desired, ownership.ValueAt(p.Live.Object, path)) {
+			if name == "type" {
+				return path
+			}
+			changed = append(changed, path)
+		}
+	}
+	if len(changed) != 1 {
+		return nil
+	}
+	return changed[0]
 }
 
 // addedSibling returns the only field that the manifest adds beside a part, such as another handler of a probe, or nil.

@@ -13,6 +13,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
+var (
+	finalizersPath      = fieldpath.MakePathOrDie("metadata", "finalizers")
+	ownerReferencesPath = fieldpath.MakePathOrDie("metadata", "ownerReferences")
+)
+
 // classify compares the object after the apply with the live one, and records the findings. The first finding for a
 // field wins.
 func (p *prediction) classify(after *unstructured.Unstructured) error {
@@ -60,9 +65,12 @@ func (p *prediction) isReported(path fieldpath.Path) bool {
 	return slices.ContainsFunc(p.Findings, func(f Finding) bool { return managedfields.IsWithin(path, f.Path) })
 }
 
-// others returns the entries of the managers other than the tool, except for those of the status.
+// others returns the entries of the managers other than the tool, except for those of the status. The tool's drift
+// corrections count as another manager.
 func (p *prediction) others() managedfields.Entries {
-	return p.owners.Filter(func(e managedfields.Entry) bool { return !p.Method.Wrote(e) && e.Subresource != "status" })
+	return p.owners.Filter(func(e managedfields.Entry) bool {
+		return (!p.Method.Wrote(e) || p.Method.IsCorrection(e)) && e.Subresource != "status"
+	})
 }
 
 func (p *prediction) othersWithin(part fieldpath.Path) managedfields.Entries {
@@ -116,7 +124,9 @@ func (p *prediction) isScaledToZero() bool {
 
 // findOverwritten records the values of other managers that the apply changes or deletes.
 func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *typed.Comparison) {
-	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(p.others().AllFields())
+	// A drift correction has only restored the values of the previous manifest, so replacing them loses nothing.
+	foreign := p.others().Filter(func(e managedfields.Entry) bool { return !p.Method.IsCorrection(e) })
+	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(foreign.AllFields())
 	for path := range lost.All() {
 		isRemoved := !changes.Modified.Has(path)
 		if path.Equals(tools.LastAppliedPath) || isRemoved && isDefault(p.Live, path) ||
@@ -142,7 +152,16 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 // findLeftovers records the fields that the tool stops applying, but that stay. A list item that leaves the manifest
 // entirely is one leftover. A replica count is meant to stay, and is no leftover.
 func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
-	for path := range p.owners.Filter(p.Method.Wrote).AllFields().Leaves().All() {
+	isChosen := func(_ managedfields.Entry, path fieldpath.Path) bool {
+		return !isDefault(p.Live, path) && !p.Method.Adds(path)
+	}
+	for _, part := range p.partsOutsideManifest(after, p.owners.Filter(p.Method.IsCorrection), isChosen) {
+		if !part.Equals(ReplicasPath) {
+			p.add(p.finding(Stays, part, p.othersWithin(part)))
+		}
+	}
+	applied := p.owners.Filter(func(e managedfields.Entry) bool { return p.Method.Wrote(e) && !p.Method.IsCorrection(e) })
+	for path := range applied.AllFields().Leaves().All() {
 		for n := 1; n < len(path); n++ {
 			if path[n-1].Key != nil && !managedfields.Holds(p.intent.Fields(), path[:n]) {
 				path = path[:n]
@@ -168,10 +187,11 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 }
 
 // findOthersFields records the fields of other managers that the manifest does not have. It omits defaults and the
-// bookkeeping of Kubernetes' own controllers.
+// bookkeeping of controllers, such as their finalizers.
 func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
-	parts := p.foreignParts(after, func(owner managedfields.Entry, path fieldpath.Path) bool {
-		isBookkeeping := owner.Name == managedfields.Autoscaler.Name && owner.Subresource == "" || path.Equals(tools.LastAppliedPath)
+	parts := p.partsOutsideManifest(after, p.others(), func(owner managedfields.Entry, path fieldpath.Path) bool {
+		isBookkeeping := owner.Name == managedfields.Autoscaler.Name && owner.Subresource == "" || path.Equals(tools.LastAppliedPath) ||
+			managedfields.IsWithin(path, finalizersPath) || managedfields.IsWithin(path, ownerReferencesPath)
 		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.Absorbs(owner)
 	})
 	for _, part := range parts {
@@ -182,10 +202,13 @@ func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 	}
 }
 
-// foreignParts returns the parts of an object that the manifest lacks, and in which another manager owns a selected field.
-func (p *prediction) foreignParts(object *unstructured.Unstructured, selects func(managedfields.Entry, fieldpath.Path) bool) (parts []fieldpath.Path) {
+// partsOutsideManifest returns the parts of an object that the manifest lacks, and in which one of the owners has a
+// selected field.
+func (p *prediction) partsOutsideManifest(
+	object *unstructured.Unstructured, owners managedfields.Entries, selects func(managedfields.Entry, fieldpath.Path) bool,
+) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
-	for _, owner := range p.others() {
+	for _, owner := range owners {
 		for path := range owner.Fields.Leaves().All() {
 			isInManifest := managedfields.Holds(p.intent.Fields(), path) || ownership.ValueAt(p.stored.Object, path) != nil
 			if part := p.partOf(path); !isInManifest && ownership.ValueAt(object.Object, path) != nil && !ownership.IsKey(part) &&

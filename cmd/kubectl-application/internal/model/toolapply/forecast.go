@@ -15,7 +15,7 @@ type Effect string
 const (
 	// Fails means that the API server rejects the apply because of the field.
 	Fails Effect = "Fails"
-	// Overwritten means that the apply replaces or deletes another manager's value.
+	// Overwritten means that the apply replaces or deletes another manager's value, or loses a repeated list item.
 	Overwritten Effect = "Overwritten"
 	// Stays means that the field has left the manifest, but remains in the object.
 	Stays Effect = "Stays"
@@ -47,6 +47,14 @@ type Finding struct {
 	SameValue bool
 	// NeedsOwner is set if the apply deletes the field unless a manager that the tool does not absorb takes it.
 	NeedsOwner bool
+	// NeedsMigration is set if the field belongs to the tool's own client-side entry, which the tool folds only after a
+	// Server-Side Apply has succeeded.
+	NeedsMigration bool
+	// NeedsPatch is set if no apply removes the field, because it has no owner or the API server restores it as a default.
+	// Excludes is then the field that must change in the same request. Neither path leads through a list.
+	NeedsPatch bool
+	// IsRepeated is set for a list item whose key occurs more than once, which a client-side patch cannot tell apart.
+	IsRepeated bool
 }
 
 // Forecast is the prediction for one object.

@@ -40,7 +40,11 @@ func newPrediction(c *kube.Client, method tools.Method, manifest, live *unstruct
 	if p.schemas, err = c.Types(manifest.GroupVersionKind()); err != nil {
 		return nil, err
 	}
-	p.intent, err = ownership.NewIntent(p.schemas, managedfields.Applier(method.Manager), p.manifest)
+	config := p.manifest
+	if method.ClientSide { // only Server-Side Apply rejects a repeated key
+		config = p.withoutRepetitions(config)
+	}
+	p.intent, err = ownership.NewIntent(p.schemas, managedfields.Applier(method.Manager), config)
 	if errors.Is(err, ownership.ErrInvalid) && isSecret(live) {
 		return nil, errors.New("it does not fit the schema of a Secret") // the error would quote the value
 	} else if err != nil {

@@ -41,9 +41,9 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 		}
 	}
 	migrates := slices.ContainsFunc(p.owners, p.Method.Absorbs)
-	if after == nil && (!migrates || p.Method.AppliesBeforeMigrating()) {
-		after, err = p.mergeAndAdmit(ctx, func(managedfields.Entry) bool { return false })
-		if rejection != nil && len(p.Findings) == 0 {
+	if after == nil && (!migrates || p.Method.MigratesLate) {
+		after, err = p.mergeAndAdmit(ctx, p.Method.AbsorbsFirst)
+		if rejection != nil && len(p.Findings) == 0 && !slices.ContainsFunc(p.owners, p.Method.AbsorbsFirst) {
 			return nil, p.rejected(rejection)
 		} else if err != nil {
 			return nil, err
@@ -115,7 +115,7 @@ func mergeServerSide(intent *ownership.Intent, live *unstructured.Unstructured, 
 
 // blocks reports whether a conflict makes the tool's apply fail.
 func (p *prediction) blocks(conflict ownership.Conflict) bool {
-	return !p.Method.Overwrites() && (p.Method.AppliesBeforeMigrating() || !p.Method.Absorbs(managedfields.Entry{Manager: conflict.Owner()}))
+	return !p.Method.Overwrites() && !p.Method.AbsorbsFirst(managedfields.Entry{Manager: conflict.Owner()})
 }
 
 // conflictsOf maps the causes of a rejected apply to managedFields entries. A cause names its manager only in its

@@ -65,3 +65,19 @@ func TestManagerThatAppliesUsersFileIsInferredFromManagedFields(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlySomeEntriesAreMigratedBeforeTheApplyIsValidated(t *testing.T) {
+	for _, c := range []struct {
+		tool    *Tool
+		manager string
+		want    bool
+	}{
+		{Helm, "helm", true}, {FluxHelm, "helm-controller", true}, {ArgoCD, ClientSideManager, true},
+		{ArgoCD, "argocd-controller", false}, {Flux, "kubectl-edit", false}, {Kubectl, ClientSideManager, false},
+	} {
+		method, e := c.tool.MethodFor(&metav1.ObjectMeta{}, &metav1.ObjectMeta{}, true, new(true)), entry(c.manager, update)
+		if !method.Absorbs(e) || method.AbsorbsFirst(e) != c.want {
+			t.Errorf("%s absorbs %s: %t, first: %t; want true, %t", c.tool.Manager, c.manager, method.Absorbs(e), method.AbsorbsFirst(e), c.want)
+		}
+	}
+}

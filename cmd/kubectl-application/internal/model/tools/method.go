@@ -21,6 +21,11 @@ const (
 	fluxReconcileKey        = "kustomize.toolkit.fluxcd.io/reconcile"
 )
 
+var (
+	helmReleaseNamePath = fieldpath.MakePathOrDie("metadata", "annotations", helmReleaseNameKey)
+	helmReleaseMarkPath = fieldpath.MakePathOrDie("metadata", "labels", helmReleaseMark)
+)
+
 // Method is the way in which a tool applies one object.
 type Method struct {
 	*Tool
@@ -62,15 +67,29 @@ func (m Method) Absorbs(entry managedfields.Entry) bool {
 	return !m.ClientSide && m.migrates && m.Migrates(entry)
 }
 
+// AbsorbsFirst reports whether this apply folds an entry into the tool's own before the API server validates the result.
+func (m Method) AbsorbsFirst(entry managedfields.Entry) bool {
+	return m.Absorbs(entry) && (!m.MigratesLate || entry.Name == m.migratesEarly)
+}
+
+// IsCorrection reports whether an entry stems from the tool's drift correction, and outlasts this apply. Its values are
+// those of an earlier manifest, but the API server treats it as another owner.
+func (m Method) IsCorrection(entry managedfields.Entry) bool {
+	return !m.ClientSide && !m.Absorbs(entry) && m.corrected(entry)
+}
+
+// corrected recognises a drift correction by the lack of the marks that a client-side release would own.
+func (t *Tool) corrected(entry managedfields.Entry) bool {
+	return t.correctsDrift && t.Wrote(entry) && entry.Operation == metav1.ManagedFieldsOperationUpdate &&
+		!entry.Fields.Has(helmReleaseNamePath) && !entry.Fields.Has(helmReleaseMarkPath)
+}
+
 // Overwrites reports whether the apply replaces another manager's value, instead of failing with a conflict. Unlike
 // Helm's command, Flux's helm-controller forces each Server-Side Apply.
 func (m Method) Overwrites() bool { return m.ClientSide || m.Forces || m.Tool == FluxHelm }
 
 // UsesHelm reports whether the tool applies through Helm's library.
 func (t *Tool) UsesHelm() bool { return t == Helm || t == FluxHelm }
-
-// AppliesBeforeMigrating reports whether an apply must pass before the tool migrates any entry. Flux's is a dry run.
-func (t *Tool) AppliesBeforeMigrating() bool { return t.MigratesLate || t == Flux }
 
 // Wrote reports whether an entry stems from the tool's own manifests, by either method.
 func (t *Tool) Wrote(entry managedfields.Entry) bool {
@@ -105,15 +124,14 @@ func (t *Tool) ReleaseOf(live metav1.Object) string {
 // Deployed returns the entries that the tool's own requests have created. It omits an Apply entry of Helm that lacks
 // the release's annotation, because that entry stems from a transfer of fields.
 func (t *Tool) Deployed(live metav1.Object) managedfields.Entries {
-	mark := fieldpath.MakePathOrDie("metadata", "annotations", helmReleaseNameKey)
 	return managedfields.Recorded(live).Filter(func(e managedfields.Entry) bool {
-		return t.Wrote(e) && (!t.UsesHelm() || e.Operation == metav1.ManagedFieldsOperationUpdate || e.Fields.Has(mark))
+		return t.Wrote(e) && (!t.UsesHelm() || e.Operation == metav1.ManagedFieldsOperationUpdate || e.Fields.Has(helmReleaseNamePath))
 	})
 }
 
 // AppliedClientSide reports whether the tool keeps applying client-side, judged by its latest entry in the objects of
 // one release. Timestamps have whole seconds. An Update entry wins a tie, because a switch to Server-Side Apply would
-// have migrated it.
+// have migrated it. A drift correction says nothing about the method.
 func (t *Tool) AppliedClientSide(release ...*unstructured.Unstructured) bool {
 	if !t.UsesHelm() && t != ArgoCD {
 		return t.Manager == ClientSideManager
@@ -121,7 +139,7 @@ func (t *Tool) AppliedClientSide(release ...*unstructured.Unstructured) bool {
 	latest := map[metav1.ManagedFieldsOperationType]time.Time{}
 	for _, live := range release {
 		for _, entry := range t.Deployed(live) {
-			if at := ptr.Deref(entry.Time, metav1.Time{}).Time; !at.Before(latest[entry.Operation]) {
+			if at := ptr.Deref(entry.Time, metav1.Time{}).Time; !t.corrected(entry) && !at.Before(latest[entry.Operation]) {
 				latest[entry.Operation] = at
 			}
 		}

@@ -32,6 +32,8 @@ func TestApplyMethodIsInferredFromManagedFields(t *testing.T) {
 		"Argo CD synced client-side":       {tool: ArgoCD, writes: []write{{update, 1, unmarked}}, wantClientSide: true},
 		"Argo CD has a sync option":        {tool: ArgoCD, writes: []write{{update, 1, unmarked}}, syncOptions: "Prune=false,ServerSideApply=true"},
 		"Flux never applies client-side":   {tool: Flux, writes: []write{{update, 1, unmarked}}},
+		"a HelmRelease corrected drift":    {tool: FluxHelm, writes: []write{{apply, 1, marked}, {update, 2, unmarked}}},
+		"a client-side HelmRelease":        {tool: FluxHelm, writes: []write{{update, 1, marked}}, wantClientSide: true},
 		"Helm has not written this object": {tool: Helm},
 	} {
 		live, manifest := &unstructured.Unstructured{}, &metav1.ObjectMeta{Annotations: map[string]string{"argocd.argoproj.io/sync-options": c.syncOptions}}

@@ -44,6 +44,10 @@ type Tool struct {
 	// MigratesLate is set if it migrates only after an apply has succeeded, so that the first apply can conflict with
 	// those entries.
 	MigratesLate bool
+	// migratesEarly is a manager that it migrates before the apply, even with MigratesLate.
+	migratesEarly string
+	// correctsDrift is set if it repairs an edited field with a patch, even in a release that it applies server-side.
+	correctsDrift bool
 }
 
 // ClientSideManager is the default field manager of kubectl apply without --server-side.
@@ -72,7 +76,7 @@ var (
 		Forces: true, syncs: true, hook: "argocd.argoproj.io/hook",
 		marks: []string{argoCDTrackingID, "argocd.argoproj.io/instance"}, managerIsMark: true,
 		adds:            []string{argoCDTrackingID, v1alpha1.LabelInstance},
-		migratesUpdates: []string{"argocd-controller", ClientSideManager},
+		migratesUpdates: []string{"argocd-controller", ClientSideManager}, MigratesLate: true, migratesEarly: ClientSideManager,
 	}
 	// Flux is Flux's kustomize-controller.
 	Flux = &Tool{
@@ -81,10 +85,11 @@ var (
 		marks: []string{"kustomize.toolkit.fluxcd.io/name"}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
 		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
+		MigratesLate: true, // its first apply is a dry run
 	}
 	// FluxHelm is Flux's helm-controller.
 	FluxHelm = &Tool{
-		Name: "Flux", Manager: "helm-controller", syncs: true, hook: helmHook,
+		Name: "Flux", Manager: "helm-controller", syncs: true, hook: helmHook, correctsDrift: true,
 		marks:           []string{helmReleaseMark},
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy, "helm.toolkit.fluxcd.io/"},
 		migratesUpdates: []string{"helm-controller"},
