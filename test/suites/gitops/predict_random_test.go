@@ -280,7 +280,7 @@ func (tr *trial) addOwnEffects(effects map[string]string, after *unstructured.Un
 			effects[field] = "Stays"
 		}
 	}
-	if desired := variablesOf(tr.manifest); lastK(desired) != nil && !reflect.DeepEqual(lastK(desired), lastK(variablesOf(after))) {
+	if desired := lastK(variablesOf(tr.manifest))["value"]; desired != nil && desired != lastK(variablesOf(after))["value"] {
 		effects[variableK] = "Overwritten"
 	}
 }
@@ -298,10 +298,10 @@ func variablesOf(object *unstructured.Unstructured) []any {
 func isK(variable any) bool { return variable.(map[string]any)["name"] == "K" }
 
 // lastK returns the entry of the variable K that takes effect.
-func lastK(variables []any) any {
+func lastK(variables []any) map[string]any {
 	for _, variable := range slices.Backward(variables) {
 		if isK(variable) {
-			return variable
+			return variable.(map[string]any)
 		}
 	}
 	return nil

@@ -40,7 +40,7 @@ type option struct {
 	to   string
 	// deletesKeys is set if the command deletes keys of a Secret.
 	deletesKeys bool
-	// patch is a merge patch to send before the transfers. They then concern the field that it sets, which is patched.
+	// patch is a merge patch to send before the transfers. They then concern only patched, the field that it sets.
 	patch, patched string
 }
 
@@ -275,16 +275,9 @@ func (a adviser) resolutions(options []option, paths ...fieldpath.Path) (all []R
 		if o.patch != "" {
 			o.Commands, fields = []string{a.target.Kubectl("patch", a.reference, "--type=merge", "--patch="+o.patch)}, []string{"--field=" + o.patched}
 		}
-		transfer := func(from, to string) {
-			args := []string{"application", "transfer", a.reference, "--from=" + from, "--to=" + to}
-			o.Commands = append(o.Commands, a.target.Kubectl(append(args, fields...)...))
-		}
 		for _, from := range o.from {
-			if from == o.to { // a drift correction has the tool's name, and a transfer needs two names
-				transfer(from, toolapply.Handover)
-				from = toolapply.Handover
-			}
-			transfer(from, o.to)
+			args := []string{"application", "transfer", a.reference, "--from=" + from, "--to=" + o.to}
+			o.Commands = append(o.Commands, a.target.Kubectl(append(args, fields...)...))
 		}
 		if o.deletesKeys {
 			keys := map[string]*string{}
