@@ -95,6 +95,8 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 			code: 1, output: "data.old.*stays", has: `"a":"eA=="`, lacks: `"old"`},
 		{name: "client-side Helm leaves a key of stringData", by: helmClientSide, installed: twoKeys, next: oneKey,
 			code: 1, output: "data.old.*stays", has: `"a":"eA=="`, lacks: `"old"`},
+		{name: "Flux overwrites another applier's stringData", by: fluxKustomize, installed: oneKey, editor: "applier",
+			edit: secretWith("stringData: {a: cert}"), next: oneKey, code: 1, output: "stringData.a.*overwritten", remedied: secretWith(""), has: "Y2VydA=="},
 		{name: "client-side Helm keeps a repeated variable", by: helmClientSide, installed: repeated, next: repeated, output: "No conflicts", has: `"value":"b"`},
 		{name: "client-side Helm deletes both entries of a repeated variable", by: helmClientSide, installed: repeated, next: single,
 			code: 1, output: `(?s)env\[name="K"\].*--server-side=true`, has: `"value":"b"`, lacks: `"value":"a"`},

@@ -2,6 +2,7 @@ package gitops
 
 import (
 	"cmp"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -148,7 +149,7 @@ func testBatch(t *testing.T, c *predictionCluster, by deployer, seeds []int, res
 	}
 	// A switch to Server-Side Apply can reveal further problems, so the advice is to check again.
 	for round, pending := 0, slices.Clone(twins); len(pending) > 0; round++ {
-		NewWithT(t).Expect(round).To(BeNumerically("<", 5), "the remedies do not end the problems of %s", pending[0].manifest.GetName())
+		NewWithT(t).Expect(round).To(BeNumerically("<", 5), "the remedies do not end the problems: %s", pending[0])
 		predictTrials(t, pending)
 		pending = slices.DeleteFunc(pending, func(tr *trial) bool { return !tr.followRemedies(t) })
 	}
@@ -229,6 +230,16 @@ func (tr *trial) isAnnounced(field string) bool {
 		slices.ContainsFunc(tr.notes, func(p predictedField) bool { return p.Estimate && isAtOrInside(field, p.Field) })
 }
 
+// isInvisible reports whether a loss is among the changes that no check can see, which the manual lists: only the
+// previous manifest of a client-side upgrade repeats a variable, because another manager has merged the entries since.
+func (tr *trial) isInvisible(field string) bool {
+	isRepeated := func(object *unstructured.Unstructured) bool {
+		variables := variablesOf(object)
+		return slices.ContainsFunc(variables[slices.IndexFunc(variables, isK)+1:], isK)
+	}
+	return tr.upgradesClientSide() && isAtOrInside(field, variableK) && isRepeated(tr.previous) && !isRepeated(tr.before)
+}
+
 // effects returns the effects that the upgrade has had on the fields of other managers and on the replica count.
 func (tr *trial) effects(after *unstructured.Unstructured) map[string]string {
 	defaulted := []string{"scheme", "path", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold"}
@@ -237,6 +248,12 @@ func (tr *trial) effects(after *unstructured.Unstructured) map[string]string {
 	for path := range entries.Filter(func(e managedfields.Entry) bool { return e.Name != tr.manager }).AllFields().Leaves().All() {
 		old, name := ownership.ValueAt(tr.before.Object, path), strings.TrimPrefix(path[len(path)-1].String(), ".")
 		if _, isMap := old.(map[string]any); isMap && name != "selector" || slices.Contains(defaulted, name) {
+			continue
+		}
+		if path[0].String() == ".stringData" {
+			if stored := (fieldpath.Path{fieldpath.FieldNameElement("data"), path[1]}); ownership.ValueAt(tr.before.Object, stored) != ownership.ValueAt(after.Object, stored) {
+				effects[path.String()] = "Overwritten"
+			}
 			continue
 		}
 		switch isDropped := sets(tr.previous, path) && !sets(tr.manifest, path); {
@@ -273,7 +290,9 @@ func (tr *trial) addOwnEffects(effects map[string]string, after *unstructured.Un
 	}).AllFields().Union(fieldpath.NewSet())
 	texts, _, _ := unstructured.NestedMap(tr.previous.Object, "stringData")
 	for key := range texts {
-		candidates.Insert(fieldpath.MakePathOrDie("data", key))
+		if !managedfields.Recorded(tr.before).OtherFields(managedfields.Applier(tr.manager)).Has(fieldpath.MakePathOrDie("stringData", key)) {
+			candidates.Insert(fieldpath.MakePathOrDie("data", key))
+		}
 	}
 	for path := range candidates.Leaves().All() {
 		if field := path.String(); effects[field] == "" && field != ".spec.replicas" && sets(tr.previous, path) && !sets(tr.manifest, path) && sets(after, path) {
@@ -352,6 +371,8 @@ func (tr *trial) compareWithUpgrade(t *testing.T, results *tally) {
 		case lists(tr.items, effect, field), effect == "NotInManifest" && (lists(tr.notes, effect, field) || lists(tr.items, "Stays", field)):
 		case tr.isAnnounced(field):
 			results.count("announced only by a note on an estimate")
+		case tr.isInvisible(field):
+			results.count("changes that no check can see")
 		default:
 			miss(effect + " " + field)
 		}
@@ -382,12 +403,7 @@ func (tr *trial) followRemedies(t *testing.T) (followed bool) {
 				t.Errorf("%s: %s: %s", command, r.stderr, tr)
 			}
 		}
-		switch resolution.ManifestEdit {
-		case "RemoveField":
-			setField(tr.manifest.Object, nil, cmp.Or(item.Excludes, item.Field))
-		case "SetLiveValue":
-			setField(tr.manifest.Object, tr.before.DeepCopy().Object, item.Field)
-		}
+		tr.editManifest(resolution.ManifestEdit, item)
 		if resolution.Outcome == "KeepLive" {
 			tr.kept = append(tr.kept, item.Field)
 		} else {
@@ -399,6 +415,26 @@ func (tr *trial) followRemedies(t *testing.T) (followed bool) {
 		tr.switches, followed = tr.switches || resolution.ServerSide, true
 	}
 	return followed
+}
+
+// editManifest makes the edit that a resolution asks for. A Secret's key is edited in stringData if the manifest uses that.
+func (tr *trial) editManifest(edit string, item predictedField) {
+	live, field := tr.before.DeepCopy().Object, item.Field
+	if tr.manifest.Object["stringData"] != nil {
+		data, _, _ := unstructured.NestedStringMap(live, "data")
+		texts := map[string]any{}
+		for key, encoded := range data {
+			text, _ := base64.StdEncoding.DecodeString(encoded) // the API server has encoded it
+			texts[key] = string(text)
+		}
+		live["stringData"], field = texts, strings.Replace(field, ".data.", ".stringData.", 1)
+	}
+	switch edit {
+	case "RemoveField":
+		setField(tr.manifest.Object, nil, cmp.Or(item.Excludes, field))
+	case "SetLiveValue":
+		setField(tr.manifest.Object, live, field)
+	}
 }
 
 // setField copies a field from source to content, or removes it if source is nil. It returns the changed content.
@@ -444,7 +480,7 @@ func (tr *trial) checkRemediedUpgrade(t *testing.T) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for field, effect := range tr.effects(after) {
 		isGivenUp := slices.ContainsFunc(tr.givenUp, func(part string) bool { return isAtOrInside(field, part) })
-		if (effect == "Overwritten" || effect == "ReplicasReset") && !isGivenUp && !tr.isAnnounced(field) {
+		if (effect == "Overwritten" || effect == "ReplicasReset") && !isGivenUp && !tr.isAnnounced(field) && !tr.isInvisible(field) {
 			t.Errorf("%s was lost after the remedies, without a warning: %s", field, tr)
 		}
 	}

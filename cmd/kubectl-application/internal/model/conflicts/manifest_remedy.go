@@ -89,6 +89,8 @@ func (a adviser) forDifferentValue(f *toolapply.Finding) []option {
 	take := a.take(f, "Transfer the field to %q, whose next apply then overwrites the live value")
 	isBlank := toolapply.IsBlank(f.Desired) && !toolapply.IsBlank(f.Live)
 	switch {
+	case f.IsText && f.Effect == toolapply.Fails:
+		return []option{a.leave(f, "Two managers cannot share a key of stringData, even with the same value: remove it from the manifest"), take}
 	case f.SameValue && f.Live == nil:
 		return []option{a.leave(f, "Only the spelling differs, because the API server does not store an empty value: remove the field from the manifest")}
 	case f.SameValue:

@@ -108,7 +108,7 @@ func (p *prediction) findLeftoverKeys(previous map[string]any) {
 	texts, _ := previous["stringData"].(map[string]any)
 	for _, key := range slices.Sorted(maps.Keys(texts)) {
 		finding := p.finding(Stays, fieldpath.Path{dataField, fieldpath.FieldNameElement(key)}, nil)
-		if isSecret(p.Live) && finding.Live != nil && !finding.InManifest && len(p.othersWithin(finding.Path)) == 0 {
+		if isSecret(p.Live) && finding.Live != nil && !finding.InManifest && !p.isOthersKey(finding.Path[1]) {
 			p.add(finding)
 		}
 	}

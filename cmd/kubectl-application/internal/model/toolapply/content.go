@@ -43,6 +43,14 @@ func AsStored(object *unstructured.Unstructured) *unstructured.Unstructured {
 	return object
 }
 
+// storedPath returns the path at which the API server stores a field, which differs for a key of a Secret's stringData.
+func storedPath(object *unstructured.Unstructured, path fieldpath.Path) fieldpath.Path {
+	if isSecret(object) && len(path) == 2 && path[0].Equals(stringDataField) {
+		return fieldpath.Path{dataField, path[1]}
+	}
+	return path
+}
+
 // IsBlank reports whether a value is null, an empty string or an empty collection. False and 0 are real values.
 func IsBlank(v any) bool {
 	switch v.(type) {

@@ -48,10 +48,11 @@ func (p *prediction) compare(after *unstructured.Unstructured) (*typed.Compariso
 }
 
 func (p *prediction) finding(effect Effect, path fieldpath.Path, owners managedfields.Entries) Finding {
-	desired := ownership.ValueAt(p.stored.Object, path)
+	stored := storedPath(p.Live, path)
+	desired := ownership.ValueAt(p.stored.Object, stored)
 	return Finding{
-		Effect: effect, Path: path.Copy(), Owners: owners, Desired: desired, Live: ownership.ValueAt(p.Live.Object, path),
-		InManifest: desired != nil || managedfields.Holds(p.intent.Fields(), path),
+		Effect: effect, Path: path.Copy(), Owners: owners, Desired: desired, Live: ownership.ValueAt(p.Live.Object, stored),
+		InManifest: desired != nil || managedfields.Holds(p.intent.Fields(), path), IsText: !stored.Equals(path),
 	}
 }
 
@@ -77,6 +78,12 @@ func (p *prediction) othersWithin(part fieldpath.Path) managedfields.Entries {
 	return p.others().Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, part) })
 }
 
+// isOthersKey reports whether another manager has written a key of a Secret, as data or as stringData.
+func (p *prediction) isOthersKey(key fieldpath.PathElement) bool {
+	fields := p.others().AllFields()
+	return fields.Has(fieldpath.Path{dataField, key}) || fields.Has(fieldpath.Path{stringDataField, key})
+}
+
 // findConflicts records the conflicts that fail the apply, and those that a forced apply wins.
 func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 	for _, field := range ownership.GroupByField(p.conflicts) {
@@ -91,7 +98,7 @@ func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 		}
 		finding := p.finding(Fails, path, owners)
 		// A path of another API version may not exist in this one.
-		finding.SameValue = equal(ownership.ValueAt(after.Object, path), finding.Live) && (finding.Live != nil || finding.InManifest)
+		finding.SameValue = equal(ownership.ValueAt(after.Object, storedPath(p.Live, path)), finding.Live) && (finding.Live != nil || finding.InManifest)
 		if !p.Method.Overwrites() {
 			p.add(finding)
 		} else if finding.Effect = Overwritten; !finding.SameValue {
@@ -127,6 +134,11 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 	// A drift correction has only restored the values of the previous manifest, so replacing them loses nothing.
 	foreign := p.others().Filter(func(e managedfields.Entry) bool { return !p.Method.IsCorrection(e) })
 	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(foreign.AllFields())
+	for path := range foreign.AllFields().All() {
+		if stored := storedPath(p.Live, path); !stored.Equals(path) && (changes.Modified.Has(stored) || changes.Removed.Has(stored)) {
+			p.add(p.finding(Overwritten, path, p.othersWithin(path)))
+		}
+	}
 	for path := range lost.All() {
 		isRemoved := !changes.Modified.Has(path)
 		if path.Equals(tools.LastAppliedPath) || isRemoved && isDefault(p.Live, path) ||
@@ -168,10 +180,9 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 			}
 		}
 		// The API server copies stringData to data, where the key has no owner and is never removed.
-		isCopy := isSecret(p.Live) && len(path) == 2 && path[0].Equals(stringDataField)
-		if isCopy {
-			path = fieldpath.Path{dataField, path[1]}
-		}
+		stored := storedPath(p.Live, path)
+		isCopy := !stored.Equals(path)
+		path = stored
 		finding := p.finding(Stays, path, p.othersWithin(path).Filter(func(e managedfields.Entry) bool { return e.Subresource == "" }))
 		if finding.InManifest || ownership.ValueAt(after.Object, path) == nil || ownership.IsKey(path) || path.Equals(ReplicasPath) ||
 			path.Equals(tools.LastAppliedPath) || p.Method.Adds(path) {
@@ -180,7 +191,7 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 		if path[len(path)-1].Key == nil {
 			finding.Owners = finding.Owners.Filter(func(e managedfields.Entry) bool { return e.Fields.Leaves().Has(path) && !p.Method.Absorbs(e) })
 		}
-		if isCopy && len(p.othersWithin(path)) == 0 || !isCopy && len(finding.Owners) > 0 {
+		if isCopy && !p.isOthersKey(path[1]) || !isCopy && len(finding.Owners) > 0 {
 			p.add(finding)
 		}
 	}

@@ -76,7 +76,9 @@ func (p *prediction) restoreRepetitions(manifest map[string]any) {
 func (p *prediction) findLostRepetitions(after *unstructured.Unstructured) {
 	for _, path := range slices.Concat(p.repetitions(p.Live), p.repetitions(p.manifest)) {
 		desired, result := lastOccurrence(p.manifest.Object, path), lastOccurrence(after.Object, path)
-		isLost := desired != nil && result == nil
+		// Helm's previous manifest is unknown, so it is assumed to have all live occurrences, whoever owns them now.
+		isFewer := p.Method.UsesHelm() && len(occurrences(p.manifest.Object, path)) < len(occurrences(p.Live.Object, path))
+		isLost := desired != nil && (result == nil || isFewer)
 		for name, wanted := range desired {
 			isLost = isLost || isScalar(wanted) && !ownership.IsEmpty(wanted) && !equal(wanted, result[name])
 		}
