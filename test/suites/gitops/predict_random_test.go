@@ -420,6 +420,11 @@ func (tr *trial) followRemedies(t *testing.T) (followed bool) {
 // editManifest makes the edit that a resolution asks for. A Secret's key is edited in stringData if the manifest uses that.
 func (tr *trial) editManifest(edit string, item predictedField) {
 	live, field := tr.before.DeepCopy().Object, item.Field
+	if key, isText := strings.CutPrefix(field, ".stringData."); isText && edit == "SetLiveValue" {
+		setField(tr.manifest.Object, nil, field)
+		_ = unstructured.SetNestedField(tr.manifest.Object, live["data"].(map[string]any)[key], "data", key) // data is a map or absent
+		return
+	}
 	if tr.manifest.Object["stringData"] != nil {
 		data, _, _ := unstructured.NestedStringMap(live, "data")
 		texts := map[string]any{}
@@ -432,6 +437,9 @@ func (tr *trial) editManifest(edit string, item predictedField) {
 	switch edit {
 	case "RemoveField":
 		setField(tr.manifest.Object, nil, cmp.Or(item.Excludes, field))
+		if container, _ := ownership.ValueAt(tr.manifest.Object, containerPath).(map[string]any); ownership.IsEmpty(container["readinessProbe"]) {
+			delete(container, "readinessProbe")
+		}
 	case "SetLiveValue":
 		setField(tr.manifest.Object, live, field)
 	}

@@ -66,6 +66,9 @@ func (a adviser) optionsFor(f *toolapply.Finding) []option {
 		return a.forReset(f)
 	case f.Effect == toolapply.Stays:
 		return a.forLeftover(f)
+	case f.IsRepeated && f.Effect == toolapply.Fails:
+		options = []option{a.take(f, "The key is repeated in the live list, which conflicts with any value: transfer the entries to %q. "+
+			"Warning: its next apply then replaces them with the manifest's entry")}
 	case f.IsRepeated:
 		return []option{a.needsServerSide(option{Resolution: Resolution{Outcome: UseDesired, Description: "The key is repeated in the list, so a " +
 			"client-side patch deletes all its entries or changes the wrong one. Keep exactly one entry in the manifest"}})}
@@ -131,7 +134,8 @@ func (a adviser) forExclusion(f *toolapply.Finding) []option {
 	remove := a.needsServerSide(a.take(f, "The field cannot coexist with the manifest's: transfer it to %q, whose next apply then deletes it"))
 	adapt := keepLive("", "Change the manifest so that it is valid together with the field of "+ownersOf(f))
 	if f.Excludes != nil {
-		adapt = keepLive(RemoveField, fmt.Sprintf("Remove %s from the manifest, to keep the field of %s", f.Excludes, ownersOf(f)))
+		adapt = keepLive(RemoveField, fmt.Sprintf("Remove %s from the manifest, to keep the field of %s. If that leaves an empty map, remove it too",
+			f.Excludes, ownersOf(f)))
 	}
 	if anyOwner(f, keepsWriting) {
 		return []option{adapt, remove}
@@ -181,6 +185,9 @@ func exclusionPatch(f *toolapply.Finding) string {
 // forDeletion resolves a value of another manager that the apply deletes, or resets to its default.
 func (a adviser) forDeletion(f *toolapply.Finding) []option {
 	options := []option{keepLive(SetLiveValue, "Put the live value into the manifest, or the apply deletes it")}
+	if f.IsText {
+		options[0].Description += ". Put it under data, because two managers cannot share a key of stringData"
+	}
 	if f.NeedsOwner {
 		options = append(options, a.handOver(f, keepLive("", fmt.Sprintf("Keep the value outside the manifest, under a manager that %s does not absorb", a.Method.Name))))
 	}

@@ -100,6 +100,9 @@ func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 		// A path of another API version may not exist in this one.
 		finding.SameValue = equal(ownership.ValueAt(after.Object, storedPath(p.Live, path)), finding.Live) && (finding.Live != nil || finding.InManifest)
 		if !p.Method.Overwrites() {
+			if finding.IsRepeated = slices.ContainsFunc(p.repetitions(p.Live), path.Equals); finding.IsRepeated {
+				finding.Live, finding.SameValue = lastOccurrence(p.Live.Object, path), false
+			}
 			p.add(finding)
 		} else if finding.Effect = Overwritten; !finding.SameValue {
 			p.add(finding)

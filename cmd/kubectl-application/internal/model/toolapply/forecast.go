@@ -55,7 +55,8 @@ type Finding struct {
 	NeedsPatch bool
 	// IsText is set for a key of a Secret's stringData. It is never stored, so it conflicts even with the same value.
 	IsText bool
-	// IsRepeated is set for a list item whose key occurs more than once, which a client-side patch cannot tell apart.
+	// IsRepeated is set for a list item whose key occurs more than once. A client-side patch cannot tell the
+	// occurrences apart, and a Server-Side Apply conflicts with their owner even for the same value.
 	IsRepeated bool
 }
 
