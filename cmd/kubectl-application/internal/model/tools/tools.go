@@ -18,9 +18,6 @@ type Tool struct {
 	Manager string
 	// Forces is set if it always applies with force, so that it overwrites a conflicting field instead of failing.
 	Forces bool
-	// KeepAnnotation stops the tool from deleting an object that is removed from the tool's source. It is empty if the
-	// tool itself deletes nothing.
-	KeepAnnotation string
 
 	// syncs is set if it resets objects to the state in Git by itself.
 	syncs bool
@@ -65,14 +62,14 @@ var (
 	// Helm also counts as tracking the objects of FluxHelm, because helm-controller deletes them through Helm's
 	// library.
 	Helm = &Tool{
-		Name: "Helm", Manager: "helm", KeepAnnotation: "helm.sh/resource-policy: keep", hook: helmHook,
+		Name: "Helm", Manager: "helm", hook: helmHook,
 		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy},
 		migratesUpdates: []string{"helm"},
 	}
 	// ArgoCD can track by a label of any name, so only its field manager may reveal it.
 	ArgoCD = &Tool{
-		Name: "Argo CD", Manager: "argocd-controller", KeepAnnotation: "argocd.argoproj.io/sync-options: Prune=false",
+		Name: "Argo CD", Manager: "argocd-controller",
 		Forces: true, syncs: true, hook: "argocd.argoproj.io/hook",
 		marks: []string{argoCDTrackingID, "argocd.argoproj.io/instance"}, managerIsMark: true,
 		adds:            []string{argoCDTrackingID, v1alpha1.LabelInstance},
@@ -80,7 +77,7 @@ var (
 	}
 	// Flux is Flux's kustomize-controller.
 	Flux = &Tool{
-		Name: "Flux", Manager: "kustomize-controller", KeepAnnotation: "kustomize.toolkit.fluxcd.io/prune: disabled",
+		Name: "Flux", Manager: "kustomize-controller",
 		Forces: true, syncs: true,
 		marks: []string{"kustomize.toolkit.fluxcd.io/name"}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
