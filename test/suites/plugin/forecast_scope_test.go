@@ -13,8 +13,7 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 	check := func(ctx context.Context, input string, flags ...string) result {
 		return pluginWithInput(ctx, "---\n"+input, append([]string{"conflicts", "-f", "-", "--field-manager=author"}, flags...)...)
 	}
-	const released = "registry.example/web:next"
-	const next = `{image: "` + released + `", replicas: 2}`
+	const released, next = "registry.example/web:next", `{image: "registry.example/web:next", replicas: 2}`
 	runCommands := func(ctx context.Context, r result) {
 		GinkgoHelper()
 		Expect(commandsIn(r.stdout)).To(HaveLen(1))
