@@ -158,6 +158,9 @@ func switchToExampleChart(j *journey) {
 	j.installTeamChart()
 	j.Expect(j.upgradeTo(loadExample(j.WithT), "", "")).To(MatchError(ContainSubstring("application is empty")))
 	values := j.adoptAsValues()
+	j.kubectl("annotate", "deployment/web", "helm.sh/resource-policy-") // as after an adoption by hand
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "")).To(MatchError(ContainSubstring("lacks Helm's keep annotation")))
+	j.run("import", "web", "--adopt", "--yes", "--field-manager=helm")
 	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "")).To(Succeed())
 	j.expectImage("shop:1")
 	j.expectSameObjects()

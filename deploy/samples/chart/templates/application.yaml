@@ -5,8 +5,10 @@
 
   {{- /* Helm deletes a Deployment whose manifest is gone, unless an adoption has protected it. */}}
   {{- with (lookup "apps/v1" "Deployment" .Release.Namespace $name).metadata }}
-    {{- if not (or .ownerReferences (eq (dig "annotations" "helm.sh/resource-policy" "" .) "keep")) }}
-      {{- fail (printf "Deployment %s is not adopted. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s" $name .namespace) }}
+    {{- $isKept := eq (dig "annotations" "helm.sh/resource-policy" "" .) "keep" }}
+    {{- $isReleased := eq (dig "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+    {{- if and (not $isKept) (or $isReleased (not .ownerReferences)) }}
+      {{- fail (printf "Deployment %s is not adopted, or lacks Helm's keep annotation. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s" $name .namespace) }}
     {{- end }}
   {{- end }}
 
