@@ -65,6 +65,11 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		r := check(ctx, manifest(next), "--as=viewer")
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(ContainSubstring("blocks the operator"))
+
+		mustKubectl(ctx, "autoscale", "deployment/web", "--max=4")
+		r = check(ctx, manifest(`{image: a, autoscaling: {minReplicas: 2, maxReplicas: 4}}`), "--as=viewer")
+		Expect(r.code).To(Equal(2), r.stderr)
+		Expect(r.stderr).To(And(ContainSubstring("checking its children"), Not(ContainSubstring("forbidden"))))
 	})
 
 	It("reports a field that is already yielded only if the manifest changes its value", func(ctx SpecContext) {

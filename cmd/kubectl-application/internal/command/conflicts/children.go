@@ -78,6 +78,9 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 			return nil, err
 		}
 		if !child.IsManaged() {
+			if child.Intent != nil && child.SkipReason() != "" {
+				outcomes = append(outcomes, &operatorapply.Outcome{Child: child, Effect: operatorapply.LeftAlone})
+			}
 			continue
 		}
 		plan, err := child.Plan()
