@@ -14,10 +14,11 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		return pluginWithInput(ctx, "---\n"+input, append([]string{"conflicts", "-f", "-", "--field-manager=author"}, flags...)...)
 	}
 	const released, next = "registry.example/web:next", `{image: "registry.example/web:next", replicas: 2}`
-	runCommands := func(ctx context.Context, r result) {
+	const keepLive, getWanted = 0, 1
+	runCommand := func(ctx context.Context, r result, remedy int) {
 		GinkgoHelper()
-		Expect(commandsIn(r.stdout)).To(HaveLen(1))
-		taken := paste(ctx, commandsIn(r.stdout)[0])
+		Expect(commandsIn(r.stdout)).To(HaveLen(2))
+		taken := paste(ctx, commandsIn(r.stdout)[remedy])
 		Expect(taken.code).To(BeZero(), taken.stderr)
 	}
 	awaitRelease := func(ctx context.Context) {
@@ -38,8 +39,18 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		yielding := strings.Replace(next, "{", "{conflictPolicy: Yield, ", 1)
 		Expect(check(ctx, manifest(yielding), "--output=json").stdout).To(ContainSubstring(`"effect": "Yielded"`))
 
-		runCommands(ctx, r)
+		runCommand(ctx, r, getWanted)
 		Expect(check(ctx, manifest(next)).stderr).To(Equal("No conflicts. 1 object checked by the API server, 0 estimated.\n"))
+		applySpec(ctx, next)
+		awaitRelease(ctx)
+	})
+
+	It("lets the next release go out after a hotfix was copied into the manifest", func(ctx SpecContext) {
+		givenSynced(ctx, ourSpec)
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=hotfix")
+		r := check(ctx, manifest(next))
+		givenSynced(ctx, strings.Replace(next, released, "hotfix", 1))
+		runCommand(ctx, r, keepLive)
 		applySpec(ctx, next)
 		awaitRelease(ctx)
 	})
@@ -51,7 +62,7 @@ var _ = Describe("kubectl application conflicts --filename with an Application",
 		r := check(ctx, manifest(slower))
 		Expect(r.code).To(Equal(1), r.stderr)
 		applySpec(ctx, slower)
-		runCommands(ctx, r)
+		runCommand(ctx, r, getWanted)
 		awaitRelease(ctx)
 	})
 

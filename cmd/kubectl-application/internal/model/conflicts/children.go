@@ -49,11 +49,16 @@ func (c *Conflict) resolutionsBeforeApply(target shell.Target) []Resolution {
 		return []Resolution{{Outcome: KeepLive, Description: "An autoscaler sets the replicas, and will do so again: leave them out of the Application's manifest"}}
 	}
 	return []Resolution{
-		{Outcome: KeepLive, Description: "To keep the live value, put it into the Application's manifest"},
+		{
+			Outcome: KeepLive,
+			Description: "To keep the live value, put it into the Application's manifest. After the apply, make the operator its only owner, " +
+				"or the next change conflicts again",
+			Commands: []string{target.Kubectl("application", "take", c.Application, "--shared", "--object="+string(c.Object), "--field="+c.Field)},
+		},
 		{
 			Outcome: UseDesired,
-			Description: "Take the field from " + c.owners() + ", best right after the apply. Before the apply, the command restores the value " +
-				"of the current spec, and needs that spec to set the field",
+			Description: "Take the field from " + c.owners() + ", right after the apply or while the tool waits for it. Before the apply, " +
+				"the command restores the value of the current spec, and needs that spec to set the field",
 			Commands: []string{target.Kubectl("application", "take", c.Application, "--object="+string(c.Object), "--field="+c.Field)},
 		},
 	}
