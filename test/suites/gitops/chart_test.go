@@ -138,6 +138,7 @@ func adoptTwoReleases(one *journey) {
 	two.Expect(two.upgradeTo(two.teamChart("", template), "", "")).To(MatchError(ContainSubstring("application is empty")))
 	two.Expect(two.upgradeTo(two.teamChart("applicationFallback=deleted.yaml", template), "", "")).To(MatchError(ContainSubstring("deleted.yaml")))
 	two.Expect(two.upgradeTo(both(), values, "")).To(MatchError(ContainSubstring("Deployment web is not adopted")))
+	two.Expect(two.upgradeTo(both(), values, "applicationName=other")).To(MatchError(ContainSubstring("Deployment web is not adopted")))
 	two.expectSameObjects()
 
 	two.Expect(two.upgradeTo(two.teamChart("", template), two.adoptAsValues(), "")).To(Succeed())

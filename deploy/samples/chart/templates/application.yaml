@@ -3,12 +3,20 @@
   {{- $name := .Values.applicationName | default .Release.Name | toString }}
   {{- $spec := deepCopy .Values.application }}
 
-  {{- /* Helm deletes a Deployment whose manifest is gone, unless an adoption has protected it. */}}
-  {{- with (lookup "apps/v1" "Deployment" .Release.Namespace $name).metadata }}
-    {{- $isKept := eq (dig "annotations" "helm.sh/resource-policy" "" .) "keep" }}
-    {{- $isReleased := eq (dig "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
-    {{- if and (not $isKept) (or $isReleased (not .ownerReferences)) }}
-      {{- fail (printf "Deployment %s is not adopted, or lacks Helm's keep annotation. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s" $name .namespace) }}
+  {{- /*
+    Helm deletes a Deployment whose manifest is gone, unless an adoption has protected it. If the named Deployment is missing, or is another
+    release's, these may be the values of another release, so every Deployment of this one is checked.
+  */}}
+  {{- $named := lookup "apps/v1" "Deployment" .Release.Namespace $name }}
+  {{- $candidates := list $named }}
+  {{- if or (not $named) (ne (dig "metadata" "annotations" "meta.helm.sh/release-name" .Release.Name $named) .Release.Name) }}
+    {{- $candidates = (lookup "apps/v1" "Deployment" .Release.Namespace "").items | default list }}
+  {{- end }}
+  {{- range compact $candidates }}
+    {{- $isKept := eq (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" }}
+    {{- $isReleased := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
+    {{- if and (not $isKept) (or $isReleased (and (eq .metadata.name $name) (not .metadata.ownerReferences))) }}
+      {{- fail (printf "Deployment %s is not adopted, or lacks Helm's keep annotation. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (if the chart still has its manifest, annotate it with helm.sh/resource-policy=keep instead)" .metadata.name .metadata.namespace) }}
     {{- end }}
   {{- end }}
 
