@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -18,6 +19,10 @@ import (
 type Applier struct {
 	// Client sends the requests. ApplySet also reads through it. Intent, Plan, Recall and Digest do not need it.
 	Client client.Client
+	// APIReader is an optional reader without a cache, such as the result of a manager's GetAPIReader. Before Apply or ApplySet adopts or
+	// creates a child, it confirms that the owner still exists and is not being deleted. Set it if you set Options.Adopt: with a cached
+	// owner, a child that was just orphaned is adopted again, and the garbage collector deletes it.
+	APIReader client.Reader
 	// Types has the schemas of the kinds. Nil means the built-in kinds; see ServerTypes for custom resources.
 	Types apimanagedfields.TypeConverter
 	// FieldManager is required, and must stay the same across releases.
@@ -38,7 +43,8 @@ const (
 	Yield
 )
 
-// Options tune one call. The zero value is valid. Execute only sends a plan, so it ignores Owner, Adopt, Prune and the lists of managers.
+// Options tune one call. The zero value is valid. Execute only sends a plan, so it ignores Owner, Adopt, Prune, Spare and the lists of
+// managers.
 type Options struct {
 	OnConflict Policy
 	// Memo stores the result for one object. Without it, Apply uses a memo of the Applier, and Execute none. ApplySet accepts none.
@@ -59,13 +65,18 @@ type Options struct {
 	// refused with [ErrNotControlled]. An owner that is being deleted neither gets nor adopts an object.
 	Owner client.Object
 	// Adopt accepts an existing object that has no controller, but never one that has another controller or is being deleted.
+	// See Applier.APIReader.
 	Adopt bool
 	// Prune names the kinds, as empty lists, of which ApplySet deletes the objects that the owner controls and the set lacks.
 	Prune []client.ObjectList
+	// Spare is asked for each object that ApplySet would prune, and keeps it by returning true. Applied has the results of the call's
+	// children, so it can keep an old ConfigMap until a rollout has ended, for example.
+	Spare func(object client.Object, applied SetResult) bool
 
 	// FormerManagers are the field managers under which earlier releases have created, updated or patched the object. Their Update
-	// entries for the Applier's subresource become the Applier's, so the apply removes their fields that the configuration lacks. The
-	// list may include the Applier's own name, but no manager that still updates the object.
+	// entries for the Applier's subresource become the Applier's, so the apply removes their fields that the configuration lacks. Apply
+	// and ApplySet leave such a finalizer to its manager. The list may include the Applier's own name, but no manager that still updates
+	// other fields of the object.
 	FormerManagers []string
 	// OneTimeManagers are field managers that never repeat or release an update, such as "kubectl-edit". Such a manager loses its claim
 	// on a field once the configuration has the same value. Until then, the field conflicts.
@@ -106,13 +117,16 @@ type Plan = planner.Plan
 // Apply makes the object match desired. Live is the current object; if it does not exist, pass nil or an empty object of its type. Neither
 // argument is modified. Without Options.Owner, it writes any existing object of that name.
 func (a *Applier) Apply(ctx context.Context, desired runtime.ApplyConfiguration, live client.Object, o Options) (Result, error) {
+	desired, marks := unmark(desired)
 	switch {
-	case len(o.Prune) > 0:
-		return Result{Object: live}, errors.New("ssa: Apply does not prune: call ApplySet, or remove Options.Prune")
+	case len(o.Prune) > 0, o.Spare != nil:
+		return Result{Object: live}, errors.New("ssa: Apply does not prune: call ApplySet, or remove Options.Prune and Options.Spare")
+	case marks.whole && a.Subresource != "":
+		return Result{Object: live}, fmt.Errorf("ssa: the subresource %q is never created: pass its fields to CreateOnly", a.Subresource)
 	case o.Owner == nil && o.Adopt:
 		return Result{Object: live}, errors.New("ssa: Options.Adopt needs Options.Owner")
 	case o.Owner == nil:
-		return a.apply(ctx, desired, live, o)
+		return a.apply(ctx, desired, marks, live, o)
 	}
 	if err := a.checkOwner(o.Owner); err != nil {
 		return Result{Object: live}, err
@@ -124,20 +138,36 @@ func (a *Applier) Apply(ctx context.Context, desired runtime.ApplyConfiguration,
 	if err != nil {
 		return Result{Object: live}, fmt.Errorf("%s: %w", identify(child), err)
 	}
-	return a.apply(ctx, configurationOf(child), live, o)
+	return a.apply(ctx, configurationOf(child), marks, live, o)
 }
 
 // apply migrates and applies an object that the caller may write.
-func (a *Applier) apply(ctx context.Context, desired runtime.ApplyConfiguration, live client.Object, o Options) (Result, error) {
-	intent, err := a.Intent(desired)
+func (a *Applier) apply(ctx context.Context, desired runtime.ApplyConfiguration, m marks, live client.Object, o Options) (result Result, err error) {
+	intent, err := a.intentFor(desired, m.fields, live, o)
 	if err != nil {
 		return Result{Object: live}, err
 	}
+	if a.APIReader != nil && o.Owner != nil && (!exists(live) || metav1.GetControllerOfNoCopy(live) == nil) {
+		o.BeforeWrite = a.confirmingOwner(o.Owner, o.BeforeWrite)
+	}
+	if m.whole && exists(live) {
+		result, err = a.keepObject(ctx, intent, live, o)
+	} else {
+		result, err = a.applyIntent(ctx, intent, live, o)
+	}
+	if err != nil && a.Subresource == "" {
+		err = staleAsConflict(err, exists(live))
+	}
+	return result, err
+}
+
+// applyIntent migrates an object, and then applies an intent as it is.
+func (a *Applier) applyIntent(ctx context.Context, intent *ownership.Intent, live client.Object, o Options) (Result, error) {
 	plan, err := a.planCall(intent, live, o)
 	if err != nil {
 		return Result{Object: live}, err
 	}
-	migrated, _, err := a.Migrate(ctx, plan.Desired, live, o)
+	migrated, _, err := a.migrate(ctx, plan.Desired, live, o, plan.Desired.Fields())
 	switch {
 	case err != nil:
 		return Result{Object: migrated}, fmt.Errorf("migrating managedFields: %w", err)
@@ -163,7 +193,7 @@ func (a *Applier) applyPlan(ctx context.Context, plan *Plan, o Options) (_ Resul
 		o.Memo = a.memos.of(plan.Live)
 	}
 	if len(plan.Steps) > 0 {
-		if o.Key, err = keyOf(plan.Desired, o.OnConflict); err != nil {
+		if o.Key, err = keyOf(plan.Desired, o); err != nil {
 			return Result{Object: plan.Live}, err
 		}
 		if result, current := a.Recall(o.Memo, o.Key, plan.Live); current {

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
@@ -26,6 +27,7 @@ const (
 	reasonFailed        = "ApplyFailed"
 	reasonYielded       = "FieldsYielded"
 	reasonApplied       = "Applied"
+	reasonNotApplied    = "NotApplied"
 )
 
 // reasonOrder puts the problems that need a person first, so that a passing failure does not change the reason.
@@ -48,31 +50,66 @@ type finding struct{ reason, text string }
 // Otherwise it is the first that applies of NotControlled, ImmutableField, FieldConflict, Terminating and ApplyFailed. For the zero
 // SetResult, the status is Unknown.
 //
+// A read that was out of date is no failure of the owner. If there is no other problem, the result is the current condition with its old
+// observedGeneration, or Unknown if there is none.
+//
 // The message names each object, field and manager, up to about 2 KiB. It quotes no error and no value, and does not depend on the order of
 // the children or on whether they were just written, so an unchanged cluster gives an unchanged condition.
 func (r SetResult) Condition(conditionType string, current []metav1.Condition) *metav1ac.ConditionApplyConfiguration {
 	status, reason, message := metav1.ConditionTrue, reasonApplied, "All children are applied"
+	last, stale := meta.FindStatusCondition(current, conditionType), slices.IndexFunc(r.failures, func(f failure) bool { return isStale(f.err) })
 	switch findings := r.findings(); {
+	case len(findings) > 0 && findings[0].reason != reasonYielded:
+		status, reason, message = metav1.ConditionFalse, findings[0].reason, summarize(findings)
+	case stale >= 0 && last != nil:
+		return repeat(last)
+	case stale >= 0:
+		status, reason = metav1.ConditionUnknown, reasonNotApplied
+		message = r.failures[stale].identity.String() + ": the controller's copy of the object is out of date"
 	case len(findings) > 0:
-		if reason, message = findings[0].reason, summarize(findings); reason != reasonYielded {
-			status = metav1.ConditionFalse
-		}
+		reason, message = reasonYielded, summarize(findings)+r.describePostponed()
 	case !r.called && len(r.Children) == 0:
-		status, reason, message = metav1.ConditionUnknown, "NotApplied", "The children have not been applied"
+		status, reason, message = metav1.ConditionUnknown, reasonNotApplied, "The children have not been applied"
 	}
 	since := metav1.Now().Rfc3339Copy()
-	if last := meta.FindStatusCondition(current, conditionType); last != nil && last.Status == status && !last.LastTransitionTime.IsZero() {
+	if last != nil && last.Status == status && !last.LastTransitionTime.IsZero() {
 		since = last.LastTransitionTime
 	}
 	return metav1ac.Condition().WithType(conditionType).WithStatus(status).WithReason(reason).WithMessage(message).
 		WithObservedGeneration(r.generation).WithLastTransitionTime(since)
 }
 
-// findings returns the failures and conflicts, sorted and without duplicates.
+// repeat returns the configuration that leaves a condition as it is.
+func repeat(c *metav1.Condition) *metav1ac.ConditionApplyConfiguration {
+	same := metav1ac.Condition().WithType(c.Type).WithStatus(c.Status).WithReason(c.Reason).WithMessage(c.Message).
+		WithObservedGeneration(c.ObservedGeneration).WithLastTransitionTime(c.LastTransitionTime)
+	if c.LastTransitionTime.IsZero() {
+		same.WithLastTransitionTime(metav1.Now().Rfc3339Copy())
+	}
+	return same
+}
+
+// describePostponed returns the end of a message about yielded fields, or "" if they keep no object from being pruned.
+func (r SetResult) describePostponed() string {
+	if len(r.postponed) == 0 {
+		return ""
+	}
+	objects := r.postponed[0].String()
+	if more := len(r.postponed) - 1; more > 0 {
+		objects += fmt.Sprintf(" and %d more", more)
+	}
+	return "; pruning is postponed while fields are yielded (" + objects + ")"
+}
+
+// findings returns the failures and conflicts, sorted and without duplicates. It omits the objects whose read was out of date.
 func (r SetResult) findings() []finding {
 	var findings []finding
-	failed := map[identity]bool{}
+	failed, stale := map[identity]bool{}, map[identity]bool{}
 	for _, f := range r.failures {
+		if isStale(f.err) {
+			stale[f.identity] = true
+			continue
+		}
 		reason, text := classify(f.err)
 		if f.identity != (identity{}) {
 			text = f.identity.String() + ": " + text
@@ -85,6 +122,8 @@ func (r SetResult) findings() []finding {
 			id = identify(child.Object)
 		}
 		switch {
+		case stale[id]:
+			continue
 		case child.Action == "" && !failed[id]:
 			findings = append(findings, finding{reasonFailed, id.String() + ": the apply failed"})
 		case child.Action == Blocked && len(child.Conflicts) == 0:
@@ -111,6 +150,10 @@ func describeConflict(id identity, action Action, conflict ownership.Conflict) f
 		reason, verb = reasonConflict, "conflicts with"
 	case "":
 		reason, verb = reasonFailed, "conflicts with"
+	}
+	if conflict.Owner() == managedfields.ScaledToZero {
+		return finding{reason, fmt.Sprintf("%s: %s was scaled to zero, and applying the count would start the pods again: "+
+			"scale the object to the desired count, or remove the count from the configuration", id, printable.Line(conflict.Field, maxDetail))}
 	}
 	return finding{reason, fmt.Sprintf("%s: %s %s %s", id, printable.Line(conflict.Field, maxDetail), verb, owner)}
 }

@@ -2,8 +2,10 @@ package ssa
 
 import (
 	"errors"
+	"net/http"
 	"regexp"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,6 +26,42 @@ var (
 type invalidError struct{ error }
 
 func (e invalidError) Unwrap() error { return e.error }
+
+// staleError is a rejection that has the same cause as a Conflict, but another status code.
+type staleError struct{ error }
+
+func (e staleError) Unwrap() error { return e.error }
+
+// Status implements apierrors.APIStatus.
+func (e staleError) Status() metav1.Status {
+	return metav1.Status{Status: metav1.StatusFailure, Code: http.StatusConflict, Reason: metav1.StatusReasonConflict, Message: e.Error()}
+}
+
+// staleAsConflict makes the error of a write satisfy apierrors.IsConflict if it shows that the object was created, deleted or replaced
+// after it was read.
+func staleAsConflict(err error, existed bool) error {
+	var rejection apierrors.APIStatus
+	if !errors.As(err, &rejection) || isFromWebhook(rejection.Status()) {
+		return err
+	}
+	details := rejection.Status().Details
+	if existed && apierrors.IsNotFound(err) || !existed && apierrors.IsAlreadyExists(err) ||
+		existed && apierrors.IsInvalid(err) && details != nil && slices.ContainsFunc(details.Causes, isOfReplacedObject) {
+		return staleError{err}
+	}
+	return err
+}
+
+// isStale reports whether the error of one object means only that its read was out of date.
+func isStale(err error) bool {
+	var rejection apierrors.APIStatus
+	return apierrors.IsConflict(err) && errors.As(err, &rejection) && !isFromWebhook(rejection.Status())
+}
+
+// isFromWebhook reports whether a webhook has denied a request. A webhook can choose any status code.
+func isFromWebhook(status metav1.Status) bool {
+	return strings.HasPrefix(status.Message, "admission webhook ")
+}
 
 // IsImmutable reports whether the API server rejected the change of an immutable field. A retry fails again until the configuration changes
 // or the object is deleted, so a reconciler can return the error as a reconcile.TerminalError.

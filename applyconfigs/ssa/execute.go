@@ -192,7 +192,7 @@ func (a *Applier) diagnose(plan *Plan, step *ownership.Intent, live client.Objec
 		return nil, false
 	}
 	status := rejection.Status()
-	if status.Details == nil || strings.HasPrefix(status.Message, "admission webhook ") {
+	if status.Details == nil || isFromWebhook(status) {
 		return nil, false
 	}
 	causes := slices.DeleteFunc(slices.Clone(status.Details.Causes), func(c metav1.StatusCause) bool { return c.Field == "" })

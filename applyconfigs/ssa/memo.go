@@ -90,12 +90,18 @@ func metadataKeys(desired *ownership.Intent) []string {
 	return keys
 }
 
-func keyOf(desired *ownership.Intent, policy Policy) (string, error) {
+// keyOf identifies everything that determines a request, apart from the live object.
+func keyOf(desired *ownership.Intent, o Options) (string, error) {
 	hash := sha256.New()
 	if err := json.NewEncoder(hash).Encode(desired.Object().Object); err != nil {
 		return "", fmt.Errorf("encoding the apply configuration: %w", err)
 	}
-	return fmt.Sprintf("%x/%d", hash.Sum(nil), policy), nil
+	if o.Preserve != nil {
+		if err := o.Preserve.ToJSONStream(hash); err != nil {
+			return "", fmt.Errorf("encoding Options.Preserve: %w", err)
+		}
+	}
+	return fmt.Sprintf("%x/%d", hash.Sum(nil), o.OnConflict), nil
 }
 
 // maxMemos bounds the memos of an Applier.

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/internal/takeover"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
@@ -14,7 +15,7 @@ import (
 )
 
 // Migrate takes over the fields of Options.FormerManagers and Options.OneTimeManagers, as Apply does before it applies. It is for callers
-// of Plan and Execute, and does not check who controls the object.
+// of Plan and Execute, and does not check who controls the object. Unlike Apply, it also takes over the finalizers that desired lacks.
 //
 // It sends at most one patch for each option, which changes only managedFields and is conditional on the resourceVersion. It returns the
 // latest object, which is live itself if nothing has changed, and the claims that one-time managers have lost. With Options.DryRun, it
@@ -22,10 +23,22 @@ import (
 func (a *Applier) Migrate(
 	ctx context.Context, desired *ownership.Intent, live client.Object, o Options,
 ) (latest client.Object, dropped managedfields.Entries, err error) {
-	if !exists(live) {
+	return a.migrate(ctx, desired, live, o, nil)
+}
+
+// migrate implements Migrate. If wanted is not nil, it takes over only the finalizers in that set.
+func (a *Applier) migrate(
+	ctx context.Context, desired *ownership.Intent, live client.Object, o Options, wanted *fieldpath.Set,
+) (latest client.Object, dropped managedfields.Entries, err error) {
+	var entries []metav1.ManagedFieldsEntry
+	switch {
+	case !exists(live):
 		return live, nil, nil
+	case wanted == nil:
+		entries, err = takeover.Fold(live, o.FormerManagers, a.manager())
+	default:
+		entries, err = takeover.FoldExceptFinalizers(live, o.FormerManagers, a.manager(), wanted)
 	}
-	entries, err := takeover.Fold(live, o.FormerManagers, a.manager())
 	if entries != nil {
 		live, err = a.patchEntries(ctx, desired, live, entries, takeover.ReplaceEntries, o)
 	}

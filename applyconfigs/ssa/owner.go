@@ -1,10 +1,13 @@
 package ssa
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -12,8 +15,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/internal/takeover"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
@@ -106,6 +111,47 @@ func checkControl(owner, live client.Object, adopt bool) error {
 		return errOwnerTerminating // the garbage collector has deleted or orphaned the object, or is about to
 	}
 	return nil
+}
+
+// confirmingOwner extends a BeforeWrite hook, which may be nil, so that it reads the owner before the first request. That read follows the
+// read of the child, so it shows any deletion that has orphaned the child.
+func (a *Applier) confirmingOwner(owner client.Object, hook func(context.Context) error) func(context.Context) error {
+	confirmed := false
+	return func(ctx context.Context) error {
+		if hook != nil {
+			if err := hook(ctx); err != nil {
+				return err
+			}
+		}
+		if confirmed {
+			return nil
+		}
+		current := reflect.New(reflect.TypeOf(owner).Elem()).Interface().(client.Object)
+		current.GetObjectKind().SetGroupVersionKind(owner.GetObjectKind().GroupVersionKind())
+		switch err := a.APIReader.Get(ctx, client.ObjectKeyFromObject(owner), current); {
+		case err != nil && !apierrors.IsNotFound(err):
+			return fmt.Errorf("confirming the owner through Applier.APIReader: %w", err)
+		case err != nil, current.GetUID() != owner.GetUID(), !current.GetDeletionTimestamp().IsZero():
+			return errOwnerTerminating
+		}
+		confirmed = true
+		return nil
+	}
+}
+
+// ownsReference reports whether the Applier or a former manager owns an object's reference to the owner. Without managedFields, it
+// assumes so.
+func (a *Applier) ownsReference(owner, live client.Object, formers []string) bool {
+	if len(live.GetManagedFields()) == 0 {
+		return true
+	}
+	recorded := managedfields.Recorded(live)
+	reference := fieldpath.MakePathOrDie("metadata", "ownerReferences", fieldpath.KeyByFields("uid", string(owner.GetUID())))
+	holders := recorded.Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, reference) })
+	if len(holders) == 0 { // the fake client records the list as one field if it has no schema for the kind
+		holders = recorded.Filter(func(e managedfields.Entry) bool { return e.Fields.Has(reference[:2]) })
+	}
+	return slices.ContainsFunc(holders, func(e managedfields.Entry) bool { return e.Name == a.FieldManager || slices.Contains(formers, e.Name) })
 }
 
 // identity names an object at any API version. Without a name, it stands for all objects of the kind.

@@ -20,6 +20,7 @@ import (
 )
 
 // Intent validates an apply configuration against its schema, and binds it to the field manager. The result can be reused for many plans.
+// It rejects the result of [CreateOnly], whose values depend on the live object.
 func (a *Applier) Intent(desired runtime.ApplyConfiguration) (*ownership.Intent, error) {
 	if a.FieldManager == "" {
 		return nil, errors.New("ssa: Applier.FieldManager is empty: set it to the name of the controller")
@@ -63,6 +64,13 @@ func (a *Applier) fitsCurrentSchema(object runtime.Object, options ...typed.Vali
 	return err == nil
 }
 
+// liveFitsCurrentSchema is fitsCurrentSchema for a live object, which may have a field that is newer than the schema of an intent.
+func (a *Applier) liveFitsCurrentSchema(kind schema.GroupVersionKind, live client.Object) bool {
+	whole := live.DeepCopyObject()
+	whole.GetObjectKind().SetGroupVersionKind(kind)
+	return a.fitsCurrentSchema(whole, typed.AllowDuplicates)
+}
+
 // Plan computes the requests that Execute would send, without sending any. It returns an error if live is not the object that desired
 // names. Unlike Apply, it assumes that missing managedFields were cleared on the API server.
 func (a *Applier) Plan(desired *ownership.Intent, live client.Object, onConflict Policy) (*Plan, error) {
@@ -76,10 +84,7 @@ func (a *Applier) planCall(desired *ownership.Intent, live client.Object, o Opti
 	if err == nil || !exists(live) {
 		return plan, err
 	}
-	// The live object may have a field that is newer than the schema of the intent.
-	whole := live.DeepCopyObject()
-	whole.GetObjectKind().SetGroupVersionKind(desired.GroupVersionKind())
-	if !a.fitsCurrentSchema(whole, typed.AllowDuplicates) {
+	if !a.liveFitsCurrentSchema(desired.GroupVersionKind(), live) {
 		return nil, err
 	}
 	if desired, err = a.Intent(client.ApplyConfigurationFromUnstructured(desired.Object())); err != nil {

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/internal/takeover"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // Delete deletes one version of a child, as ApplySet does when it prunes. It is for callers that decide themselves when to prune. The
@@ -49,6 +50,8 @@ func (a *Applier) prune(ctx context.Context, owner client.Object, result *SetRes
 	for _, child := range result.Children {
 		handle(child.Object)
 	}
+	applied, postpone := *result, slices.ContainsFunc(result.Children, mayUseOldObjects)
+	applied.Children = slices.Clip(applied.Children)
 	for _, list := range o.Prune {
 		kind, controlled, err := a.listControlled(ctx, owner, list)
 		if err != nil {
@@ -56,20 +59,36 @@ func (a *Applier) prune(ctx context.Context, owner client.Object, result *SetRes
 			continue
 		}
 		for _, object := range controlled {
-			if names.Has(identity{kind.GroupKind(), client.ObjectKeyFromObject(object)}) || uids.Has(object.GetUID()) {
+			if names.Has(identity{kind.GroupKind(), client.ObjectKeyFromObject(object)}) || uids.Has(object.GetUID()) ||
+				!a.ownsReference(owner, object, o.FormerManagers) {
 				continue
 			}
 			object = object.DeepCopyObject().(client.Object)
 			object.GetObjectKind().SetGroupVersionKind(kind)
 			handle(object)
-			switch err := a.pruneObject(ctx, owner, object, o); {
-			case apierrors.IsNotFound(err): // the cache has yet to see an earlier deletion
-			case err != nil:
-				result.add(Result{Object: object}, fmt.Errorf("pruning: %w", err))
+			switch {
+			case o.Spare != nil && o.Spare(object.DeepCopyObject().(client.Object), applied):
+			case postpone:
+				result.postponed = append(result.postponed, identify(object))
 			default:
-				result.add(Result{Action: Deleted, Object: object}, nil)
+				result.addDeletion(object, a.pruneObject(ctx, owner, object, o))
 			}
 		}
+	}
+}
+
+// mayUseOldObjects reports whether a child has yielded a field that could refer to another object.
+func mayUseOldObjects(child Result) bool {
+	return slices.ContainsFunc(child.Conflicts, func(c ownership.Conflict) bool { return c.Field != ".spec.replicas" })
+}
+
+func (r *SetResult) addDeletion(object client.Object, err error) {
+	switch {
+	case apierrors.IsNotFound(err): // the cache has yet to see an earlier deletion
+	case err != nil:
+		r.add(Result{Object: object}, fmt.Errorf("pruning: %w", err))
+	default:
+		r.add(Result{Action: Deleted, Object: object}, nil)
 	}
 }
 

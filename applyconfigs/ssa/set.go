@@ -25,6 +25,8 @@ type SetResult struct {
 	// generation is the owner's.
 	generation int64
 	failures   []failure
+	// postponed are the objects that were not pruned because of yielded fields.
+	postponed []identity
 }
 
 // failure is the error of one object or kind, or of the whole call if the identity is zero.
@@ -39,10 +41,12 @@ type failure struct {
 // It reads through the Client, as the Go type if the Client's scheme has one, and otherwise unstructured.
 //
 // A failed child does not stop the others. The error joins the errors of all children, and names each child. A child that is being deleted
-// counts as failed. If the owner is being deleted, ApplySet writes nothing and returns an error.
+// counts as failed. If the owner is being deleted, ApplySet writes nothing and returns an error. The error satisfies
+// apierrors.IsConflict only if every failure is a read that was out of date, which the next reconcile repairs.
 //
-// Finally, it deletes the objects of the kinds in Options.Prune that the owner controls and that are not among the children, whichever
-// manager created them. It does not prune while a child has failed or is [Blocked], because that child may still use them.
+// Finally, it deletes the objects of the kinds in Options.Prune that the owner controls and that are not among the children, if the
+// Applier or a former manager owns their owner reference and Options.Spare does not keep them. It does not prune while a child has failed,
+// is [Blocked] or yields a field other than .spec.replicas, because that child may still use them.
 func (a *Applier) ApplySet(ctx context.Context, owner client.Object, children []runtime.ApplyConfiguration, o Options) (SetResult, error) {
 	result := SetResult{called: true}
 	if exists(owner) {
@@ -52,6 +56,7 @@ func (a *Applier) ApplySet(ctx context.Context, owner client.Object, children []
 		result.failures = []failure{{err: invalidError{err}}}
 		return result, result.err()
 	}
+	o.Owner = owner
 	members := a.membersOf(owner, children)
 	for _, m := range members {
 		child, err := a.applyMember(ctx, owner, m, o)
@@ -88,6 +93,7 @@ func (a *Applier) checkSet(owner client.Object, o Options) error {
 // member is one child of a set. If err is set, the child is not applied.
 type member struct {
 	desired *unstructured.Unstructured
+	marks   marks
 	err     error
 }
 
@@ -97,6 +103,7 @@ func (a *Applier) membersOf(owner client.Object, children []runtime.ApplyConfigu
 		if isAbsent(config) {
 			continue
 		}
+		config, marks := unmark(config)
 		desired, err := a.childOf(owner, config)
 		switch n, repeated := first[identify(desired)]; {
 		case err != nil:
@@ -106,7 +113,7 @@ func (a *Applier) membersOf(owner client.Object, children []runtime.ApplyConfigu
 		default:
 			first[identify(desired)] = len(members)
 		}
-		members = append(members, member{desired, err})
+		members = append(members, member{desired, marks, err})
 	}
 	return members
 }
@@ -132,7 +139,7 @@ func (a *Applier) applyMember(ctx context.Context, owner client.Object, m member
 	if takeover.ControlOf(live, owner) == takeover.Terminating {
 		return Result{Object: live}, errTerminating
 	}
-	result, err := a.apply(ctx, configurationOf(m.desired), live, o)
+	result, err := a.apply(ctx, configurationOf(m.desired), m.marks, live, o)
 	if result.Object == nil || result.Object.GetName() == "" {
 		result.Object = live
 	}
@@ -162,7 +169,11 @@ func (r *SetResult) add(child Result, err error) {
 
 func (r SetResult) err() error {
 	errs := make([]error, len(r.failures))
+	onlyStale := !slices.ContainsFunc(r.failures, func(f failure) bool { return !isStale(f.err) })
 	for i, f := range r.failures {
+		if !onlyStale && apierrors.IsConflict(f.err) {
+			f.err = errors.New(f.err.Error()) // IsConflict tests only the first API error, and would hide the other failures
+		}
 		if errs[i] = f.err; f.identity != (identity{}) {
 			errs[i] = fmt.Errorf("%s: %w", f.identity, f.err)
 		}

@@ -21,9 +21,7 @@ import (
 // its next apply would release it, and a different default could restart all pods. The API server sets other defaults to
 // the same values again, and keeps allocated values such as a clusterIP or nodePort.
 func Fold(live metav1.Object, names []string, into managedfields.Manager) ([]metav1.ManagedFieldsEntry, error) {
-	isFormer := func(e metav1.ManagedFieldsEntry) bool {
-		return e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == into.Subresource && slices.Contains(names, e.Manager)
-	}
+	isFormer := formerEntry(names, into)
 	if len(names) == 0 || !slices.ContainsFunc(live.GetManagedFields(), isFormer) {
 		return nil, nil
 	}
@@ -42,6 +40,13 @@ func Fold(live metav1.Object, names []string, into managedfields.Manager) ([]met
 		return nil, fmt.Errorf("folding the entries of %v in managedFields of %s: %w", names, live.GetName(), err)
 	}
 	return object.ManagedFields, nil
+}
+
+// formerEntry returns a test for the entries that an applier takes over from the named managers.
+func formerEntry(names []string, into managedfields.Manager) func(metav1.ManagedFieldsEntry) bool {
+	return func(e metav1.ManagedFieldsEntry) bool {
+		return e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == into.Subresource && slices.Contains(names, e.Manager)
+	}
 }
 
 // releasePullPolicies removes the image pull policies from an entry.

@@ -1,0 +1,120 @@
+package ssa
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/internal/createonly"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// CreateOnly marks fields of a child, such as a generated password, as set once. They are sent when the object is created, and afterwards
+// keep their live values, whoever has changed them. The live values come from the read on which the write is conditional, so a cache that
+// lags cannot replace them.
+//
+// A marked field that the live object lacks gets its desired value, and keeps it from then on. That also holds for each key of a marked
+// map. A marked struct, list or list item is kept as a whole. In a Secret, data and stringData name the same fields. It is an error if the
+// child lacks a marked field.
+//
+// Without fields, the whole child is create-only: an existing object gets only its owner reference.
+//
+// Pass the result to [Applier.ApplySet] or [Applier.Apply]. Any other use is an error, because it would ignore the marks. A nil child stays nil.
+func CreateOnly(child runtime.ApplyConfiguration, fields ...fieldpath.Path) runtime.ApplyConfiguration {
+	child, earlier := unmark(child)
+	if isAbsent(child) {
+		return nil
+	}
+	return &createOnlyChild{child, marks{whole: earlier.whole || len(fields) == 0, fields: slices.Concat(earlier.fields, fields)}}
+}
+
+// marks are the create-only parts of a child.
+type marks struct {
+	whole  bool
+	fields []fieldpath.Path
+}
+
+// createOnlyChild is the result of CreateOnly.
+type createOnlyChild struct {
+	child runtime.ApplyConfiguration
+	marks marks
+}
+
+// IsApplyConfiguration implements runtime.ApplyConfiguration.
+func (*createOnlyChild) IsApplyConfiguration() {}
+
+// MarshalJSON always fails, so that no other code sends the child without its marks.
+func (*createOnlyChild) MarshalJSON() ([]byte, error) {
+	return nil, errors.New("ssa: the result of CreateOnly needs the live object: pass it to Applier.Apply or Applier.ApplySet")
+}
+
+func unmark(desired runtime.ApplyConfiguration) (runtime.ApplyConfiguration, marks) {
+	if marked, isMarked := desired.(*createOnlyChild); isMarked {
+		return marked.child, marked.marks
+	}
+	return desired, marks{}
+}
+
+// intentFor returns the intent of a configuration, with the live values in the create-only fields.
+func (a *Applier) intentFor(desired runtime.ApplyConfiguration, fields []fieldpath.Path, live client.Object, o Options) (*ownership.Intent, error) {
+	intent, err := a.Intent(desired)
+	if err != nil || len(fields) == 0 {
+		return intent, err
+	}
+	if fields, err = createonly.Resolve(intent, fields); err != nil {
+		return nil, invalidError{err}
+	}
+	if !exists(live) {
+		return intent, nil
+	}
+	if err := a.checkKind(intent.GroupVersionKind(), live); err != nil {
+		return nil, err
+	}
+	substituted, err := createonly.Substitute(a.types(), intent, fields, live, o.FormerManagers)
+	if err == nil || !a.liveFitsCurrentSchema(intent.GroupVersionKind(), live) {
+		return substituted, err
+	}
+	if intent, err = a.Intent(desired); err != nil {
+		return nil, err
+	}
+	return createonly.Substitute(a.types(), intent, fields, live, o.FormerManagers)
+}
+
+// keepObject handles an existing object that is create-only as a whole. It migrates the object, and applies only if the Applier does not
+// own the owner reference yet.
+func (a *Applier) keepObject(ctx context.Context, desired *ownership.Intent, live client.Object, o Options) (Result, error) {
+	if _, err := a.planCall(desired, live, o); err != nil { // checks that live is the desired object
+		return Result{Object: live}, err
+	}
+	o.OneTimeManagers, o.Preserve = nil, nil
+	if o.Owner != nil && (metav1.GetControllerOfNoCopy(live) == nil || !a.ownsReference(o.Owner, live, o.FormerManagers)) {
+		reference := &unstructured.Unstructured{}
+		reference.SetGroupVersionKind(desired.GroupVersionKind())
+		reference.SetNamespace(live.GetNamespace())
+		reference.SetName(live.GetName())
+		reference.SetOwnerReferences([]metav1.OwnerReference{*metav1.GetControllerOfNoCopy(desired.Object())})
+		intent, err := a.Intent(configurationOf(reference))
+		if err == nil {
+			intent, err = createonly.WithOwned(intent, live, o.FormerManagers)
+		}
+		if err != nil {
+			return Result{Object: live}, err
+		}
+		return a.applyIntent(ctx, intent, live, o)
+	}
+	migrated, _, err := a.migrate(ctx, desired, live, o, desired.Fields())
+	switch {
+	case err != nil:
+		return Result{Object: live}, fmt.Errorf("migrating managedFields: %w", err)
+	case migrated != live:
+		return Result{Action: Configured, Object: migrated, Remaining: ownership.UpToDate()}, nil
+	}
+	return Result{Action: Unchanged, Object: live, Remaining: ownership.UpToDate()}, nil
+}
