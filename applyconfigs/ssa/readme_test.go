@@ -15,6 +15,26 @@ func TestReadmeShowsTheExample(t *testing.T) {
 	}
 }
 
+func TestGuideShowsTheCompiledShortPath(t *testing.T) {
+	guide, err := os.ReadFile("migrating.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, err := os.ReadFile("example/internal/shortpath/reconciler.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var blocks []string
+	for _, rest := range strings.Split(string(guide), "```go\n")[1:] {
+		block, _, _ := strings.Cut(rest, "```")
+		blocks = append(blocks, block)
+	}
+	_, afterImports, _ := strings.Cut(string(source), "\n)\n\n")
+	if diff := cmp.Diff(afterImports, strings.Join(blocks, "\n")); diff != "" || len(blocks) == 0 {
+		t.Errorf("the Go blocks of migrating.md differ from the short path (-code +guide):\n%s", diff)
+	}
+}
+
 // between returns the text of a file from the first start marker to the next end marker.
 func between(t *testing.T, file, start, end string) string {
 	t.Helper()
