@@ -25,6 +25,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
 
+//nolint:modernize // Kubernetes types tag structs with omitempty, and FromObject reads that tag
 type specimen struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -43,6 +44,7 @@ type specimen struct {
 	Ignored  string                         `json:"-"`
 }
 
+//nolint:modernize // Kubernetes types tag structs with omitempty, and FromObject reads that tag
 type specimenBase struct {
 	Hidden    corev1.ResourceRequirements `json:"hidden,omitempty"`
 	Resources corev1.ResourceRequirements `json:"resources,omitempty"`

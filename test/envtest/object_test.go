@@ -20,6 +20,8 @@ import (
 )
 
 // typedShape is a Go type for the custom resource Shape.
+//
+//nolint:modernize // Kubernetes types tag structs with omitempty, and FromObject reads that tag
 type typedShape struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`

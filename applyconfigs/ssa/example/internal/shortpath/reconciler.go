@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/ssa"
-
 	storev1 "example.com/store-operator/api/v1"
+
+	"mycompany.io/application-operator/applyconfigs/ssa"
 )
 
 // childrenOf wraps the existing builders.
