@@ -76,7 +76,11 @@ func TestApplySetRejectsInvalidArguments(t *testing.T) {
 }
 
 func TestApplyRejectsOptionsThatItWouldIgnore(t *testing.T) {
-	for mention, o := range map[string]ssa.Options{"Options.Adopt": {Adopt: true}, "Options.Prune": {Prune: []client.ObjectList{&corev1.SecretList{}}}} {
+	for mention, o := range map[string]ssa.Options{
+		"Options.Adopt": {Adopt: true},
+		"Options.Prune": {Prune: []client.ObjectList{&corev1.SecretList{}}},
+		"Options.Spare": {Spare: func(client.Object, ssa.SetResult) bool { return true }},
+	} {
 		_, err := (&ssa.Applier{FieldManager: fieldManager}).Apply(t.Context(), configMapsNamed("a")[0], nil, o)
 		if err == nil || !strings.Contains(err.Error(), mention) {
 			t.Errorf("got error %v, want one that contains %q", err, mention)

@@ -1,6 +1,7 @@
 package envtest
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -130,5 +131,42 @@ func TestOneTimeClaimIsDroppedOnceTheValuesAgree(t *testing.T) {
 	result := f.mustApplySet(setOf(settings("a", "3")), o, "a=Configured", "apply a")
 	if diff := cmp.Diff(map[string]string{"key": "3", "note": "kept"}, result.Children[0].Object.(*corev1.ConfigMap).Data); diff != "" {
 		t.Errorf("the data differ (-want +got):\n%s", diff)
+	}
+}
+
+func TestMigrationLeavesAFinalizerThatTheConfigurationLacks(t *testing.T) {
+	const foreign, own = "example.com/foreign", "example.com/own"
+	for _, former := range []string{"old", operator} {
+		t.Run(former, func(t *testing.T) {
+			f, o := newFamily(t), ssa.Options{FormerManagers: []string{former}}
+			live := &corev1.ConfigMap{ObjectMeta: f.meta("a", f.owner), Data: map[string]string{"key": "0"}}
+			live.Finalizers = []string{foreign, own}
+			f.create(former, live)
+			wantFinalizers := func(want ...string) {
+				t.Helper()
+				if f.read(live); !slices.Equal(live.Finalizers, want) {
+					t.Errorf("got finalizers %v, want %v", live.Finalizers, want)
+				}
+			}
+			f.mustApplySet(setOf(settings("a", "1").WithFinalizers(own)), o, "a=Configured", "patch a", "apply a")
+			f.mustApplySet(setOf(settings("a", "1").WithFinalizers(own)), o, "a=Unchanged")
+			wantFinalizers(foreign, own)
+			children := setOf(settings("a", "1"))
+			f.mustApplySet(children, o, "a=Configured", "apply a")
+			wantFinalizers(foreign)
+
+			for _, finalizers := range [][]string{nil, {foreign}} { // the other controller still maintains its finalizer
+				f.edit(former, live, func() { live.Finalizers = finalizers })
+				f.mustApplySet(children, o, "a=Unchanged")
+				wantFinalizers(finalizers...)
+			}
+
+			intent, err := f.applier.Intent(children[0])
+			f.must(err)
+			migrated, _, err := f.applier.Migrate(t.Context(), intent, live, o)
+			if f.must(err); len(migrated.GetManagedFields()) != 1 {
+				t.Errorf("Migrate left the entries %v, want only that of the Applier", migrated.GetManagedFields())
+			}
+		})
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,6 +19,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	rbacv1ac "k8s.io/client-go/applyconfigurations/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
@@ -113,7 +116,7 @@ func TestFailedChildStopsOnlyThePruning(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFamily(t)
-			f.create(rival, &corev1.ConfigMap{ObjectMeta: f.meta("old", f.owner)})
+			f.create(operator, &corev1.ConfigMap{ObjectMeta: f.meta("old", f.owner)})
 			result, err := f.applySet(append(c.children, settings("a", "1")), pruneConfigMaps(), c.actions+" a=Created", append(c.writes, "apply a")...)
 			if err == nil || !strings.Contains(err.Error(), c.mention) {
 				t.Errorf("got error %v, want one that contains %q", err, c.mention)
@@ -123,14 +126,16 @@ func TestFailedChildStopsOnlyThePruning(t *testing.T) {
 	}
 }
 
-func TestBlockedChildPostponesThePruning(t *testing.T) {
+func TestBlockedOrYieldingChildPostponesThePruning(t *testing.T) {
 	f, o := newFamily(t), pruneConfigMaps()
 	a := f.mustApplySet(setOf(settings("a", "1"), settings("b", "1")), o, "a=Created b=Created", "apply a", "apply b").Children[0].Object.(*corev1.ConfigMap)
 	f.edit(rival, a, func() { a.Data["key"] = "2" })
 	parts := []string{"ConfigMap " + a.Namespace + "/a", ".data.key", rival}
 	f.wantCondition(f.mustApplySet(setOf(settings("a", "1")), o, "a=Blocked"), metav1.ConditionFalse, "FieldConflict", parts...)
 	o.OnConflict = ssa.Yield
-	f.wantCondition(f.mustApplySet(setOf(settings("a", "1")), o, "a=Unchanged b=Deleted", "delete b"), metav1.ConditionTrue, "FieldsYielded", parts...)
+	parts = append(parts, "pruning is postponed", "ConfigMap "+a.Namespace+"/b")
+	f.wantCondition(f.mustApplySet(setOf(settings("a", "1")), o, "a=Unchanged"), metav1.ConditionTrue, "FieldsYielded", parts...)
+	f.mustApplySet(setOf(settings("a", "2")), o, "a=Configured b=Deleted", "apply a", "delete b")
 }
 
 func TestApplySetLeavesTerminatingObjectsAlone(t *testing.T) {
@@ -195,15 +200,15 @@ func TestApplySetDoesNotActOnAStaleRead(t *testing.T) {
 		t.Errorf("got error %v for an object that was just created, want a Conflict", err)
 	}
 
-	f.edit(rival, live, func() { live.OwnerReferences = f.meta("a", f.owner).OwnerReferences })
+	f.edit(operator, live, func() { live.OwnerReferences = f.meta("a", f.owner).OwnerReferences })
 	race = func() { f.edit(rival, live, func() { live.OwnerReferences = nil }) }
 	result, err := f.applySet(nil, o, "a=", "delete a")
 	if !apierrors.IsConflict(err) {
 		t.Errorf("got error %v for an object that was just orphaned, want a Conflict", err)
 	}
-	f.wantCondition(result, metav1.ConditionFalse, "ApplyFailed", "ConfigMap")
+	f.wantCondition(result, metav1.ConditionUnknown, "NotApplied", "ConfigMap")
 
-	f.edit(rival, live, func() { live.OwnerReferences = f.meta("a", f.owner).OwnerReferences })
+	f.edit(operator, live, func() { live.OwnerReferences = f.meta("a", f.owner).OwnerReferences })
 	race = func() { f.must(admin.Delete(t.Context(), live)) }
 	f.mustApplySet(nil, o, "", "delete a")
 }
@@ -259,6 +264,45 @@ func TestRejectedChangesOfImmutableFieldsAreRecognized(t *testing.T) {
 			f.wantCondition(result, metav1.ConditionFalse, "ImmutableField", field)
 			if _, err = f.applier.ApplySet(t.Context(), f.owner, setOf(build(2), settings("immutable!", "1")), ssa.Options{}); ssa.IsImmutable(err) {
 				t.Errorf("IsImmutable(%v) is true, although one child has another error", err)
+			}
+		})
+	}
+}
+
+func TestPreservedValueIsAppliedOnceItIsNoLongerPreserved(t *testing.T) {
+	f := newFamily(t)
+	f.mustApplySet(setOf(settings("a", "1")), ssa.Options{}, "a=Created", "apply a")
+	preserving := ssa.Options{Preserve: fieldpath.NewSet(fieldpath.MakePathOrDie("data", "key"))}
+	f.mustApplySet(setOf(settings("a", "2")), preserving, "a=Unchanged", "apply a")
+	f.mustApplySet(setOf(settings("a", "2")), preserving, "a=Unchanged")
+	result := f.mustApplySet(setOf(settings("a", "2")), ssa.Options{}, "a=Configured", "apply a")
+	if got := result.Children[0].Object.(*corev1.ConfigMap).Data["key"]; got != "2" {
+		t.Errorf("got the value %q, want 2", got)
+	}
+}
+
+func TestConditionExplainsAScaleToZero(t *testing.T) {
+	for _, remedy := range []string{"scale", "remove the count"} {
+		t.Run(remedy, func(t *testing.T) {
+			f, o, workload := newFamily(t), ssa.Options{}, workloadWith("web:1")
+			workload.Spec.WithReplicas(2)
+			live := f.mustApplySet(setOf(workload), o, "a=Created", "apply a").Children[0].Object
+			scale := func(replicas int32) {
+				body := &autoscalingv1.Scale{ObjectMeta: f.meta("a", nil), Spec: autoscalingv1.ScaleSpec{Replicas: replicas}}
+				f.must(admin.SubResource("scale").Update(t.Context(), live, client.WithSubResourceBody(body), client.FieldOwner(rival)))
+			}
+			scale(0)
+			workload.Spec.Template.Spec.Containers[0].WithImage("web:2")
+			f.wantCondition(f.mustApplySet(setOf(workload), o, "a=Blocked"), metav1.ConditionFalse, "FieldConflict", "scaled to zero", remedy)
+			want := int32(0)
+			if workload.Spec.Replicas = nil; remedy == "scale" {
+				want = 2
+				workload.Spec.WithReplicas(want)
+				scale(want)
+			}
+			got := f.mustApplySet(setOf(workload), o, "a=Configured", "apply a").Children[0].Object.(*appsv1.StatefulSet).Spec
+			if *got.Replicas != want || got.Template.Spec.Containers[0].Image != "web:2" {
+				t.Errorf("got %d replicas of %s, want %d of the new image", *got.Replicas, got.Template.Spec.Containers[0].Image, want)
 			}
 		})
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
+	"mycompany.io/application-operator/applyconfigs/internal/takeover"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
@@ -62,7 +63,11 @@ func Substitute(
 	}
 	kept, lacking, hidden := marked, fieldpath.NewSet(), fieldpath.NewSet()
 	if len(recorded) > 0 { // otherwise the applier may own any field
-		kept = leavesWithin(intent.Fields().Union(owned(recorded, intent.Manager(), formers)), paths)
+		own, err := owned(intent, live, formers)
+		if err != nil {
+			return nil, err
+		}
+		kept = leavesWithin(intent.Fields().Union(own), paths)
 	}
 	claimed := recorded.AllFields()
 	for _, unit := range unitsOf(kind, intent, paths) {
@@ -89,8 +94,12 @@ func Substitute(
 
 // WithOwned returns the intent with the live values of all fields that its manager or the former ones own, so that applying it removes nothing.
 func WithOwned(intent *ownership.Intent, live ownership.Object, formers []string) (*ownership.Intent, error) {
-	if recorded := managedfields.Recorded(live); len(recorded) > 0 {
-		return intent.WithLive(live, owned(recorded, intent.Manager(), formers).Leaves())
+	if len(live.GetManagedFields()) > 0 {
+		own, err := owned(intent, live, formers)
+		if err != nil {
+			return nil, err
+		}
+		return intent.WithLive(live, own.Leaves())
 	}
 	// A cache may have stripped the managedFields, so the manager may own any field.
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(live)
@@ -109,12 +118,13 @@ func WithOwned(intent *ownership.Intent, live ownership.Object, formers []string
 	return intent.WithLive(live, all)
 }
 
-// owned returns the fields that an applier owns once it has taken over those of the former managers.
-func owned(recorded managedfields.Entries, self managedfields.Manager, formers []string) *fieldpath.Set {
-	return recorded.Filter(func(e managedfields.Entry) bool {
-		return e.Manager == self ||
-			e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == self.Subresource && slices.Contains(formers, e.Name)
-	}).AllFields()
+// owned returns the fields that the manager of an intent owns once it has taken over those of the former managers.
+func owned(intent *ownership.Intent, live ownership.Object, formers []string) (*fieldpath.Set, error) {
+	entries, err := takeover.FoldExceptFinalizers(live, formers, intent.Manager(), intent.Fields())
+	if entries == nil {
+		entries = live.GetManagedFields()
+	}
+	return managedfields.Recorded(&metav1.ObjectMeta{ManagedFields: entries}).Fields(intent.Manager()), err
 }
 
 // liveFields returns the fields of live that are within the given ones.
