@@ -226,7 +226,7 @@ func TestApplyKeepsCreateOnlyValues(t *testing.T) {
 func TestCreateOnlyRejectsMarksThatWouldBeIgnored(t *testing.T) {
 	f := newFamily(t)
 	for mention, path := range map[string]fieldpath.Path{
-		".data.pasword":     fieldpath.MakePathOrDie("data", "pasword"), //nolint:misspell // the mistake under test
+		".data.pasword":     fieldpath.MakePathOrDie("data", "pasword"),
 		".spec.password":    fieldpath.MakePathOrDie("spec", "password"),
 		".data.password[0]": fieldpath.MakePathOrDie("data", "password", 0),
 		"owner references":  fieldpath.MakePathOrDie("metadata"),
@@ -250,4 +250,31 @@ func TestCreateOnlyRejectsMarksThatWouldBeIgnored(t *testing.T) {
 		t.Errorf("the status Applier returned %v, want an error about CreateOnly", err)
 	}
 	f.wantWrites()
+}
+
+func TestCreateOnlyKeepsTheValuesOfEveryKind(t *testing.T) {
+	for _, k := range kinds {
+		for view, stripped := range map[string]bool{"with managedFields": false, "without managedFields": true} {
+			t.Run(k.gvk.Kind+" "+view, func(t *testing.T) {
+				f, initial := newFixture(t, k), values{"one", "two"}
+				f.stripped = stripped
+				apply := func(v values) ssa.Action {
+					desired := f.desired(f.name, v)
+					intent, err := f.applier.Intent(desired)
+					f.must(err)
+					var leaves []fieldpath.Path
+					intent.Fields().Leaves().Iterate(func(path fieldpath.Path) { leaves = append(leaves, path.Copy()) })
+					result, err := f.applier.Apply(t.Context(), ssa.CreateOnly(desired, leaves...), f.cached(f.live()), ssa.Options{})
+					f.must(err)
+					return result.Action
+				}
+				apply(initial)
+				apply(initial) // without managedFields, only the API server can find the first no-op
+				f.requests.Store(0)
+				if action := apply(values{"three", "four"}); action != ssa.Unchanged || f.requests.Load() != 0 || f.read(f.live()) != initial {
+					t.Errorf("got %s, %d requests and %+v, want Unchanged, none and %+v", action, f.requests.Load(), f.read(f.live()), initial)
+				}
+			})
+		}
+	}
 }
