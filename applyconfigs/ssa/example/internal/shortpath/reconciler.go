@@ -53,7 +53,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, store *storev1.Store) (ctrl.
 	}
 	result, err := r.applier.ApplySet(ctx, store, children, ssa.Options{
 		Prune:          []client.ObjectList{&corev1.ConfigMapList{}},
-		FormerManagers: []string{"manager"},
+		FormerManagers: []string{"manager"}, // usually the name of the old release's binary
 	})
 	for _, child := range result.Children {
 		for _, conflict := range child.Conflicts {
