@@ -35,14 +35,14 @@ type StoreSpec struct {
 	Replicas int32 `json:"replicas"`
 	// Storage is the size of each pod's volume. A StatefulSet does not allow it to change.
 	Storage resource.Quantity `json:"storage"`
-	// Config holds environment variables, which a pod reads when it starts. If it is empty, the Store has no ConfigMap.
+	// Config holds environment variables, and a change replaces the pods. If it is empty, the Store has no ConfigMap.
 	// +optional
 	Config map[string]string `json:"config,omitempty"`
 }
 
 // StoreStatus is the observed state of a Store.
 type StoreStatus struct {
-	// ObservedGeneration is the generation that this status describes.
+	// ObservedGeneration is the latest generation that was applied completely.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// ReadyReplicas is the number of ready pods.

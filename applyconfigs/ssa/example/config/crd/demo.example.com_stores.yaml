@@ -53,8 +53,8 @@ spec:
               config:
                 additionalProperties:
                   type: string
-                description: Config holds environment variables, which a pod reads
-                  when it starts. If it is empty, the Store has no ConfigMap.
+                description: Config holds environment variables, and a change replaces
+                  the pods. If it is empty, the Store has no ConfigMap.
                 type: object
               image:
                 description: Image is the container image of the server.
@@ -142,8 +142,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: ObservedGeneration is the generation that this status
-                  describes.
+                description: ObservedGeneration is the latest generation that was
+                  applied completely.
                 format: int64
                 type: integer
               readyReplicas:

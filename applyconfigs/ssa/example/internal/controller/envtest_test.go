@@ -10,11 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
@@ -57,6 +56,32 @@ func TestWithAPIServer(t *testing.T) {
 		edit(f, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Storage = resource.MustParse("2Gi") })
 		f.Expect(f.reconcile(r)).To(MatchError(reconcile.TerminalError(nil)))
 		f.Expect(f.synced()).To(HaveField("Status", metav1.ConditionFalse))
+		f.Expect(get(f, &storev1.Store{}).Status.ObservedGeneration).To(BeEquivalentTo(1))
+	})
+
+	t.Run("keeps the old ConfigMap until the rollout ends", func(t *testing.T) {
+		f, r := setUp(t, "rolling"), NewReconciler(admin)
+		f.Expect(f.reconcile(r)).To(Succeed())
+		finishRollout(f)
+		old, next := get(f, &storev1.Store{}).Spec.Config, map[string]string{"TZ": "CET"}
+		edit(f, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Config = next })
+
+		for _, unfinished := range []appsv1.StatefulSetStatus{
+			{ObservedGeneration: 1, Replicas: 3, UpdatedReplicas: 3, CurrentRevision: "a", UpdateRevision: "a"}, // not yet observed
+			{ObservedGeneration: 2, Replicas: 3, UpdatedReplicas: 3, CurrentRevision: "a", UpdateRevision: "b"}, // a pod is not ready
+			{ObservedGeneration: 2, Replicas: 3, UpdatedReplicas: 2, CurrentRevision: "b", UpdateRevision: "b"}, // as in a rollback
+		} {
+			editStatus(f, func(sts *appsv1.StatefulSet) { sts.Status = unfinished })
+			f.Expect(f.reconcile(r)).To(Succeed())
+			f.Expect(f.configs()).To(ConsistOf(old, next), "with the status %+v", unfinished)
+		}
+		finishRollout(f)
+		f.Expect(f.reconcile(r)).To(Succeed())
+		f.Expect(f.configs()).To(ConsistOf(next))
+	})
+
+	t.Run("keeps the passwords and reports no failure while the cache lags", func(t *testing.T) {
+		testLaggingCache(t, admin, operator)
 	})
 
 	t.Run("returns an error if another manager blocks the status", func(t *testing.T) {
@@ -77,27 +102,26 @@ func TestWithAPIServer(t *testing.T) {
 			sts.Spec.Template.Annotations = map[string]string{"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}
 		})
 		f.Expect(legacyReconcile(t.Context(), legacy, get(f, &storev1.Store{}))).To(Succeed())
-		before := get(f, &appsv1.StatefulSet{})
+		before, password := get(f, &appsv1.StatefulSet{}), f.password()
 		status := func() storev1.StoreStatus { return get(f, &storev1.Store{}).Status }
 		f.Expect(status()).To(Equal(storev1.StoreStatus{ObservedGeneration: 1, ReadyReplicas: 1}))
 
 		// The upgrade changes no pod template, so it restarts no pod. The generation would also show a reverted change.
-		mgr, stop := startManager(f, operator)
+		mgr, stop := startManager(f, operator, logr.Discard())
 		f.Expect(NewReconciler(mgr.GetClient()).SetupWithManager(mgr)).To(Succeed())
 		f.Eventually(status).Should(HaveField("Conditions", ConsistOf(HaveField("Status", metav1.ConditionTrue))))
 		after := get(f, &appsv1.StatefulSet{})
 		f.Expect(after.Spec.Template).To(Equal(before.Spec.Template))
 		f.Expect(after.Generation).To(Equal(before.Generation))
 
-		// The previous release wrote the image, the key and the status fields. Its claims would block each change.
+		// The previous release wrote the image, the ConfigMap's name and the status fields. Its claims would block each change.
 		edit(f, &storev1.Store{}, func(store *storev1.Store) {
 			store.Spec.Image = "valkey/valkey:9"
 			delete(store.Spec.Config, "LANG")
 		})
 		f.Eventually(func() string { return get(f, &appsv1.StatefulSet{}).Spec.Template.Spec.Containers[0].Image }).
 			Should(Equal("valkey/valkey:9"))
-		f.Eventually(func() map[string]string { return get(f, &corev1.ConfigMap{}).Data }).
-			Should(Equal(map[string]string{"TZ": "UTC"}))
+		f.Eventually(f.configs).Should(ContainElement(map[string]string{"TZ": "UTC"}))
 		f.Eventually(status).Should(HaveField("ObservedGeneration", int64(2)))
 		for _, ready := range []int32{3, 0, 2} {
 			setReadyReplicas(f, ready)
@@ -109,7 +133,10 @@ func TestWithAPIServer(t *testing.T) {
 		f.Eventually(status).Should(And(
 			HaveField("ObservedGeneration", int64(3)),
 			HaveField("Conditions", ConsistOf(HaveField("Status", metav1.ConditionTrue)))))
-		f.Expect(admin.Get(t.Context(), f.key, &corev1.ConfigMap{})).To(MatchError(apierrors.IsNotFound, "IsNotFound"))
+		finishRollout(f)
+		f.Eventually(f.configs).Should(BeEmpty())
+		f.Eventually(status).Should(HaveField("ReadyReplicas", int32(3)))
+		f.Expect(f.password()).To(Equal(password))
 
 		stop()
 		expectNoOps(f, operator)
@@ -121,7 +148,7 @@ func expectNoOps(f *fixture, operator *rest.Config) {
 	f.t.Helper()
 	requests, recorded := &requestLog{}, rest.CopyConfig(operator)
 	recorded.Wrap(requests.wrap)
-	mgr, _ := startManager(f, recorded)
+	mgr, _ := startManager(f, recorded, logr.Discard())
 	r := NewReconciler(mgr.GetClient())
 
 	// The first reconcile fills the cache. It also applies the StatefulSet once, because only the API server knows the
@@ -136,17 +163,32 @@ func expectNoOps(f *fixture, operator *rest.Config) {
 	f.Expect(requests.take()).To(BeEmpty())
 }
 
-// setReadyReplicas stands in for the StatefulSet controller, which envtest does not run.
 func setReadyReplicas(f *fixture, ready int32) {
+	f.t.Helper()
+	editStatus(f, func(sts *appsv1.StatefulSet) {
+		sts.Status.Replicas, sts.Status.ReadyReplicas = *sts.Spec.Replicas, ready
+	})
+}
+
+func finishRollout(f *fixture) {
+	f.t.Helper()
+	editStatus(f, func(sts *appsv1.StatefulSet) {
+		n := *sts.Spec.Replicas
+		sts.Status = appsv1.StatefulSetStatus{ObservedGeneration: sts.Generation, Replicas: n, UpdatedReplicas: n, ReadyReplicas: n}
+	})
+}
+
+// editStatus stands in for the StatefulSet controller, which envtest does not run.
+func editStatus(f *fixture, change func(*appsv1.StatefulSet)) {
 	f.t.Helper()
 	sts := get(f, &appsv1.StatefulSet{})
 	patch := client.MergeFrom(sts.DeepCopy())
-	sts.Status.Replicas, sts.Status.ReadyReplicas = *sts.Spec.Replicas, ready
+	change(sts)
 	f.Expect(f.client.Status().Patch(f.t.Context(), sts, patch, client.FieldOwner("kube-controller-manager"))).To(Succeed())
 }
 
 // startAPIServer returns an administrator's client, and the configuration of a user who has only the generated role.
-func startAPIServer(t *testing.T) (admin client.Client, operator *rest.Config) {
+func startAPIServer(t *testing.T) (admin client.WithWatch, operator *rest.Config) {
 	g := NewWithT(t)
 	env := &envtest.Environment{
 		CRDInstallOptions:        envtest.CRDInstallOptions{Paths: []string{"../../config/crd"}, MaxTime: timeout},
@@ -160,7 +202,7 @@ func startAPIServer(t *testing.T) (admin client.Client, operator *rest.Config) {
 		t.Cleanup(func() { g.Expect(env.Stop()).To(Succeed()) })
 	}
 	g.Expect(err).NotTo(HaveOccurred(), "KUBEBUILDER_ASSETS must name a directory with etcd and kube-apiserver")
-	admin, err = client.New(adminConfig, client.Options{})
+	admin, err = client.NewWithWatch(adminConfig, client.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
 
 	manifest, err := os.ReadFile("../../config/rbac/role.yaml")
@@ -179,9 +221,10 @@ func startAPIServer(t *testing.T) (admin client.Client, operator *rest.Config) {
 }
 
 // startManager runs a manager without controllers until stop is called or the test ends.
-func startManager(f *fixture, restConfig *rest.Config) (mgr ctrl.Manager, stop func()) {
+func startManager(f *fixture, restConfig *rest.Config, logger logr.Logger) (mgr ctrl.Manager, stop func()) {
 	f.t.Helper()
 	mgr, err := ctrl.NewManager(restConfig, ctrl.Options{
+		Logger:     logger,
 		Metrics:    metricsserver.Options{BindAddress: "0"},
 		Controller: config.Controller{SkipNameValidation: new(true)}, // for go test -count
 	})

@@ -6,6 +6,7 @@ import (
 
 	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,7 +37,7 @@ func newStore(name string) *storev1.Store {
 	}
 }
 
-// fixture reads and edits one Store and its children, which all have the same name.
+// fixture reads and edits one Store and its children, which have the same name, apart from the ConfigMaps.
 type fixture struct {
 	*WithT
 	t      *testing.T
@@ -57,6 +58,22 @@ func (f *fixture) reconcile(r *Reconciler) error {
 func (f *fixture) synced() *metav1.Condition {
 	f.t.Helper()
 	return meta.FindStatusCondition(get(f, &storev1.Store{}).Status.Conditions, storev1.SyncedCondition)
+}
+
+// configs returns the data of each ConfigMap of the Store.
+func (f *fixture) configs() (data []map[string]string) {
+	f.t.Helper()
+	list := &corev1.ConfigMapList{}
+	f.Expect(f.client.List(f.t.Context(), list, client.MatchingLabels{"app.kubernetes.io/instance": f.key.Name})).To(Succeed())
+	for _, cm := range list.Items {
+		data = append(data, cm.Data)
+	}
+	return data
+}
+
+func (f *fixture) password() string {
+	f.t.Helper()
+	return string(get(f, &corev1.Secret{}).Data["password"])
 }
 
 // get reads the Store or a child into object.

@@ -2,7 +2,10 @@ package controller
 
 import (
 	"context"
+	"crypto/rand"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -27,6 +30,23 @@ func legacyReconcile(ctx context.Context, c client.Client, store *storev1.Store)
 		return err
 	}
 
+	secret := &corev1.Secret{ObjectMeta: meta}
+	secretErr := createOrUpdate(secret, func() {
+		if secret.Data == nil {
+			secret.Data = map[string][]byte{"password": []byte(rand.Text())}
+		}
+	})
+
+	var cmErr error
+	var envFrom []corev1.EnvFromSource
+	if cm := (&corev1.ConfigMap{ObjectMeta: meta}); len(store.Spec.Config) > 0 {
+		cm.Name += fmt.Sprintf("-%.5x", sha256.Sum256(fmt.Appendf(nil, "%q", store.Spec.Config)))
+		cmErr = createOrUpdate(cm, func() { cm.Data = store.Spec.Config })
+		envFrom = []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{
+			LocalObjectReference: corev1.LocalObjectReference{Name: cm.Name},
+		}}}
+	}
+
 	sts := &appsv1.StatefulSet{ObjectMeta: meta}
 	stsErr := createOrUpdate(sts, func() {
 		sts.Spec.Replicas = &store.Spec.Replicas
@@ -37,10 +57,12 @@ func legacyReconcile(ctx context.Context, c client.Client, store *storev1.Store)
 			Name:  "store",
 			Image: store.Spec.Image,
 			Ports: []corev1.ContainerPort{{ContainerPort: 6379}},
-			EnvFrom: []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{
+			Args:  []string{"--requirepass", "$(PASSWORD)"},
+			Env: []corev1.EnvVar{{Name: "PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
 				LocalObjectReference: corev1.LocalObjectReference{Name: store.Name},
-				Optional:             new(true),
-			}}},
+				Key:                  "password",
+			}}}},
+			EnvFrom:      envFrom,
 			VolumeMounts: []corev1.VolumeMount{{Name: "data", MountPath: "/data"}},
 		}}
 		sts.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{
@@ -61,14 +83,7 @@ func legacyReconcile(ctx context.Context, c client.Client, store *storev1.Store)
 		svc.Spec.Ports = []corev1.ServicePort{{Port: 6379}}
 	})
 
-	var cmErr error
-	if cm := (&corev1.ConfigMap{ObjectMeta: meta}); len(store.Spec.Config) > 0 {
-		cmErr = createOrUpdate(cm, func() { cm.Data = store.Spec.Config })
-	} else {
-		cmErr = client.IgnoreNotFound(c.Delete(ctx, cm))
-	}
-
 	store.Status.ObservedGeneration = store.Generation
 	store.Status.ReadyReplicas = sts.Status.ReadyReplicas
-	return errors.Join(stsErr, svcErr, cmErr, c.Status().Update(ctx, store))
+	return errors.Join(secretErr, stsErr, svcErr, cmErr, c.Status().Update(ctx, store))
 }

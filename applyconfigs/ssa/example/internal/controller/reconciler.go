@@ -5,12 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	storev1 "example.com/store-operator/api/v1"
@@ -52,6 +57,9 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Owns(&appsv1.StatefulSet{}).
 		Owns(&corev1.Service{}).
 		Owns(&corev1.ConfigMap{}).
+		Owns(&corev1.Secret{}).
+		// Without a timeout, a cached read of a kind that the role cannot list would block the worker for ever.
+		WithOptions(controller.Options{ReconciliationTimeout: time.Minute}).
 		Complete(reconcile.AsReconciler(mgr.GetClient(), r))
 }
 
@@ -59,7 +67,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 // +kubebuilder:rbac:groups=demo.example.com,resources=stores/status,verbs=patch
 // +kubebuilder:rbac:groups=demo.example.com,resources=stores/finalizers,verbs=update
 // +kubebuilder:rbac:groups=apps,resources=statefulsets,verbs=get;list;watch;create;patch
-// +kubebuilder:rbac:groups="",resources=services,verbs=get;list;watch;create;patch
+// +kubebuilder:rbac:groups="",resources=secrets;services,verbs=get;list;watch;create;patch
 // +kubebuilder:rbac:groups="",resources=configmaps,verbs=get;list;watch;create;patch;delete
 
 // Reconcile applies the children of a Store and reports the result in its status.
@@ -68,12 +76,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, store *storev1.Store) (ctrl.
 		return ctrl.Result{}, nil // the garbage collector deletes the children
 	}
 
-	children := []runtime.ApplyConfiguration{statefulSet(store), service(store)}
-	if len(store.Spec.Config) > 0 {
-		children = append(children, configMap(store))
-	}
+	children := []runtime.ApplyConfiguration{secret(store), configMap(store), service(store), statefulSet(store)}
 	result, applyErr := r.children.ApplySet(ctx, store, children, ssa.Options{
 		Prune:          []client.ObjectList{&corev1.ConfigMapList{}},
+		Spare:          isRollingOut,
 		FormerManagers: formerManagers,
 	})
 
@@ -82,25 +88,54 @@ func (r *Reconciler) Reconcile(ctx context.Context, store *storev1.Store) (ctrl.
 	if reported.Action == ssa.Blocked {
 		err = fmt.Errorf("the status conflicts with another manager: %v", reported.Conflicts)
 	}
-	if err != nil {
-		return ctrl.Result{}, errors.Join(applyErr, err)
-	}
+	err = errors.Join(applyErr, client.IgnoreNotFound(err)) // the Store may have been deleted meanwhile
 
-	if ssa.IsImmutable(applyErr) {
-		return ctrl.Result{}, reconcile.TerminalError(applyErr) // a retry cannot succeed
+	switch {
+	case isStale(err):
+		return ctrl.Result{RequeueAfter: time.Second}, nil
+	case ssa.IsImmutable(err):
+		return ctrl.Result{}, reconcile.TerminalError(err) // a retry cannot succeed
 	}
-	return ctrl.Result{}, applyErr // a child's conflict is not an error: a watch reports its end
+	return ctrl.Result{}, err // a child's field conflict is not an error: a watch reports its end
+}
+
+// isStale reports whether writes failed only because the cache was behind, which is routine. On its own, apierrors.IsConflict would
+// look at just one part of a joined error, and hide the others.
+func isStale(err error) bool {
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		return !slices.ContainsFunc(joined.Unwrap(), func(part error) bool { return !isStale(part) })
+	}
+	return apierrors.IsConflict(err)
+}
+
+// isRollingOut spares the old ConfigMaps while a pod may still need one to restart. Until the StatefulSet controller has observed the
+// latest generation, the status describes the previous rollout.
+func isRollingOut(_ client.Object, applied ssa.SetResult) bool {
+	sts := statefulSetIn(applied)
+	return sts.Status.ObservedGeneration < sts.Generation ||
+		sts.Status.CurrentRevision != sts.Status.UpdateRevision ||
+		sts.Status.UpdatedReplicas < sts.Status.Replicas
+}
+
+// statefulSetIn returns the StatefulSet as ApplySet left it, which is newer than the cached one after a write.
+func statefulSetIn(result ssa.SetResult) *appsv1.StatefulSet {
+	for _, child := range result.Children {
+		if sts, ok := child.Object.(*appsv1.StatefulSet); ok {
+			return sts
+		}
+	}
+	return &appsv1.StatefulSet{}
 }
 
 // status builds the status of a Store from the result of applying its children.
 func status(store *storev1.Store, result ssa.SetResult) *storev1ac.StoreApplyConfiguration {
-	status := storev1ac.StoreStatus().
-		WithObservedGeneration(store.Generation).
-		WithConditions(result.Condition(storev1.SyncedCondition, store.Status.Conditions))
-	for _, child := range result.Children {
-		if live, ok := child.Object.(*appsv1.StatefulSet); ok {
-			status.WithReadyReplicas(live.Status.ReadyReplicas)
-		}
+	synced := result.Condition(storev1.SyncedCondition, store.Status.Conditions)
+	status := storev1ac.StoreStatus().WithConditions(synced).WithReadyReplicas(statefulSetIn(result).Status.ReadyReplicas)
+	// Deployment tools take a current observedGeneration for success. After a stale read, the condition may be that of an older generation.
+	if *synced.Status == metav1.ConditionTrue {
+		status.WithObservedGeneration(*synced.ObservedGeneration)
+	} else if store.Status.ObservedGeneration > 0 {
+		status.WithObservedGeneration(store.Status.ObservedGeneration)
 	}
 	return storev1ac.Store(store.Name, store.Namespace).WithStatus(status)
 }

@@ -17,7 +17,7 @@ type StoreSpecApplyConfiguration struct {
 	Replicas *int32 `json:"replicas,omitempty"`
 	// Storage is the size of each pod's volume. A StatefulSet does not allow it to change.
 	Storage *resource.Quantity `json:"storage,omitempty"`
-	// Config holds environment variables, which a pod reads when it starts. If it is empty, the Store has no ConfigMap.
+	// Config holds environment variables, and a change replaces the pods. If it is empty, the Store has no ConfigMap.
 	Config map[string]string `json:"config,omitempty"`
 }
 

@@ -11,7 +11,7 @@ import (
 //
 // StoreStatus is the observed state of a Store.
 type StoreStatusApplyConfiguration struct {
-	// ObservedGeneration is the generation that this status describes.
+	// ObservedGeneration is the latest generation that was applied completely.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
 	// ReadyReplicas is the number of ready pods.
 	ReadyReplicas *int32 `json:"readyReplicas,omitempty"`

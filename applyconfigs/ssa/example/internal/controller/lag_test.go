@@ -1,0 +1,105 @@
+package controller
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr/funcr"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	storev1 "example.com/store-operator/api/v1"
+)
+
+// testLaggingCache creates and then changes many Stores at once, and checks every version of their status.
+func testLaggingCache(t *testing.T, admin client.WithWatch, operator *rest.Config) {
+	const count, namespace = 25, "lagging"
+	f := newFixture(t, admin, &storev1.Store{})
+	f.SetDefaultEventuallyTimeout(timeout)
+	f.Expect(admin.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+	stores, err := admin.Watch(t.Context(), &storev1.StoreList{},
+		&client.ListOptions{Namespace: namespace, Raw: &metav1.ListOptions{ResourceVersion: "0"}})
+	f.Expect(err).NotTo(HaveOccurred())
+	defer stores.Stop()
+
+	log, lagging := gbytes.NewBuffer(), rest.CopyConfig(operator)
+	lagging.Wrap(delayChildEvents)
+	mgr, _ := startManager(f, lagging, funcr.New(func(_, line string) { fmt.Fprintln(log, line) }, funcr.Options{}))
+	f.Expect(NewReconciler(mgr.GetClient()).SetupWithManager(mgr)).To(Succeed())
+	f.Eventually(log).Should(gbytes.Say("Starting workers"))
+
+	for i := range count {
+		store := newStore(fmt.Sprint("store-", i))
+		store.Namespace = namespace
+		f.Expect(admin.Create(t.Context(), store)).To(Succeed())
+	}
+	// Each Store changes as soon as it is synced, while the cache still lacks its children.
+	passwords, done := map[string]string{}, map[string]bool{}
+	for len(done) < count {
+		var event watch.Event
+		f.Eventually(stores.ResultChan()).WithPolling(time.Millisecond).Should(Receive(&event))
+		store := event.Object.(*storev1.Store)
+		one := newFixture(t, admin, store)
+		f.Expect(meta.IsStatusConditionFalse(store.Status.Conditions, storev1.SyncedCondition)).To(BeFalse(), "%+v", store.Status)
+		switch observed := store.Status.ObservedGeneration; {
+		case observed == 1 && passwords[store.Name] == "":
+			passwords[store.Name] = one.password()
+			edit(one, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Image = "valkey/valkey:9" })
+		case observed == 2:
+			f.Expect(get(one, &appsv1.StatefulSet{}).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "valkey/valkey:9")))
+			f.Expect(one.password()).To(Equal(passwords[store.Name]))
+			done[store.Name] = true
+		}
+	}
+	for line := range strings.Lines(string(log.Contents())) {
+		if strings.Contains(line, namespace) { // other tests have left Stores that fail
+			f.Expect(line).NotTo(ContainSubstring(`"error"=`))
+		}
+	}
+}
+
+// delayChildEvents delays each watch event, except those of Stores, which then trigger reconciles with outdated children.
+func delayChildEvents(next http.RoundTripper) http.RoundTripper {
+	return roundTripperFunc(func(request *http.Request) (*http.Response, error) {
+		response, err := next.RoundTrip(request)
+		if err == nil && request.URL.Query().Has("watch") && !strings.HasSuffix(request.URL.Path, "/stores") {
+			response.Body = delayed(response.Body, 500*time.Millisecond)
+		}
+		return response, err
+	})
+}
+
+// delayed returns a stream in which each byte of body arrives later by the lag.
+func delayed(body io.ReadCloser, lag time.Duration) io.ReadCloser {
+	reader, writer := io.Pipe()
+	go func() {
+		defer body.Close()
+		previous := make(chan struct{})
+		close(previous)
+		for err := error(nil); err == nil; {
+			var n int
+			chunk, turn, written := make([]byte, 16<<10), previous, make(chan struct{})
+			n, err = body.Read(chunk)
+			time.AfterFunc(lag, func() {
+				<-turn
+				_, _ = writer.Write(chunk[:n]) // fails only after the watch has stopped
+				close(written)
+			})
+			previous = written
+		}
+		<-previous
+		writer.Close()
+	}()
+	return reader
+}
