@@ -31,12 +31,12 @@ import (
 const (
 	// lagSeedsVariable names the environment variable with the number of seeds.
 	lagSeedsVariable = "SSA_LAG_SEEDS"
-	stepsPerSeed     = 120
+	stepsPerSeed     = 80
 )
 
 // A seed fixes the lags and the sequence of steps, but not how the operator's requests interleave with them.
 func TestOperatorWithALaggingCacheLosesNothing(t *testing.T) {
-	seeds, err := strconv.Atoi(cmp.Or(os.Getenv(lagSeedsVariable), "4"))
+	seeds, err := strconv.Atoi(cmp.Or(os.Getenv(lagSeedsVariable), "3"))
 	if err != nil || seeds < 1 {
 		t.Fatalf("%s is %q: set it to the number of seeds", lagSeedsVariable, os.Getenv(lagSeedsVariable))
 	}

@@ -45,8 +45,8 @@ type fixture struct {
 	key    client.ObjectKey
 }
 
-func newFixture(t *testing.T, c client.Client, store *storev1.Store) *fixture {
-	return &fixture{WithT: NewWithT(t), t: t, client: c, key: client.ObjectKeyFromObject(store)}
+func newFixture(t *testing.T, c client.Client, object client.Object) *fixture {
+	return &fixture{WithT: NewWithT(t), t: t, client: c, key: client.ObjectKeyFromObject(object)}
 }
 
 // reconcile calls r as the controller does, with the Store that r's client returns.

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,16 +23,24 @@ import (
 	storev1 "example.com/store-operator/api/v1"
 )
 
-// testLaggingCache creates and then changes many Stores at once, and checks every version of their status.
+// testLaggingCache creates and then changes many Stores at once, and checks every version of their status, and their first passwords.
 func testLaggingCache(t *testing.T, admin client.WithWatch, operator *rest.Config) {
 	const count, namespace = 25, "lagging"
 	f := newFixture(t, admin, &storev1.Store{})
 	f.SetDefaultEventuallyTimeout(timeout)
 	f.Expect(admin.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
-	stores, err := admin.Watch(t.Context(), &storev1.StoreList{},
-		&client.ListOptions{Namespace: namespace, Raw: &metav1.ListOptions{ResourceVersion: "0"}})
-	f.Expect(err).NotTo(HaveOccurred())
-	defer stores.Stop()
+	follow := func(list client.ObjectList) <-chan watch.Event {
+		w, err := admin.Watch(t.Context(), list, &client.ListOptions{Namespace: namespace, Raw: &metav1.ListOptions{ResourceVersion: "0"}})
+		f.Expect(err).NotTo(HaveOccurred())
+		t.Cleanup(w.Stop)
+		return w.ResultChan()
+	}
+	next := func(events <-chan watch.Event) runtime.Object {
+		var event watch.Event
+		f.Eventually(events).WithPolling(time.Millisecond).Should(Receive(&event))
+		return event.Object
+	}
+	stores, secrets := follow(&storev1.StoreList{}), follow(&corev1.SecretList{})
 
 	log, lagging := gbytes.NewBuffer(), rest.CopyConfig(operator)
 	lagging.Wrap(delayChildEvents)
@@ -45,22 +54,21 @@ func testLaggingCache(t *testing.T, admin client.WithWatch, operator *rest.Confi
 		f.Expect(admin.Create(t.Context(), store)).To(Succeed())
 	}
 	// Each Store changes as soon as it is synced, while the cache still lacks its children.
-	passwords, done := map[string]string{}, map[string]bool{}
-	for len(done) < count {
-		var event watch.Event
-		f.Eventually(stores.ResultChan()).WithPolling(time.Millisecond).Should(Receive(&event))
-		store := event.Object.(*storev1.Store)
+	for done := map[string]bool{}; len(done) < count; {
+		store := next(stores).(*storev1.Store)
 		one := newFixture(t, admin, store)
 		f.Expect(meta.IsStatusConditionFalse(store.Status.Conditions, storev1.SyncedCondition)).To(BeFalse(), "%+v", store.Status)
-		switch observed := store.Status.ObservedGeneration; {
-		case observed == 1 && passwords[store.Name] == "":
-			passwords[store.Name] = one.password()
+		switch store.Status.ObservedGeneration {
+		case 1:
 			edit(one, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Image = "valkey/valkey:9" })
-		case observed == 2:
+		case 2:
 			f.Expect(get(one, &appsv1.StatefulSet{}).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "valkey/valkey:9")))
-			f.Expect(one.password()).To(Equal(passwords[store.Name]))
 			done[store.Name] = true
 		}
+	}
+	for range count {
+		created := next(secrets).(*corev1.Secret)
+		f.Expect(get(newFixture(t, admin, created), &corev1.Secret{}).Data).To(Equal(created.Data))
 	}
 	for line := range strings.Lines(string(log.Contents())) {
 		if strings.Contains(line, namespace) { // other tests have left Stores that fail

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -88,24 +87,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, store *storev1.Store) (ctrl.
 	if reported.Action == ssa.Blocked {
 		err = fmt.Errorf("the status conflicts with another manager: %v", reported.Conflicts)
 	}
-	err = errors.Join(applyErr, client.IgnoreNotFound(err)) // the Store may have been deleted meanwhile
 
+	// A Conflict error means that the cache was behind, which is routine. ApplySet returns one only if nothing else has failed.
 	switch {
-	case isStale(err):
+	case client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err):
+		return ctrl.Result{}, errors.Join(applyErr, err)
+	case ssa.IsImmutable(applyErr) && err == nil:
+		return ctrl.Result{}, reconcile.TerminalError(applyErr) // a retry cannot succeed
+	case applyErr != nil && !apierrors.IsConflict(applyErr):
+		return ctrl.Result{}, applyErr
+	case applyErr != nil, err != nil:
 		return ctrl.Result{RequeueAfter: time.Second}, nil
-	case ssa.IsImmutable(err):
-		return ctrl.Result{}, reconcile.TerminalError(err) // a retry cannot succeed
 	}
-	return ctrl.Result{}, err // a child's field conflict is not an error: a watch reports its end
-}
-
-// isStale reports whether writes failed only because the cache was behind, which is routine. On its own, apierrors.IsConflict would
-// look at just one part of a joined error, and hide the others.
-func isStale(err error) bool {
-	if joined, ok := err.(interface{ Unwrap() []error }); ok {
-		return !slices.ContainsFunc(joined.Unwrap(), func(part error) bool { return !isStale(part) })
-	}
-	return apierrors.IsConflict(err)
+	return ctrl.Result{}, nil // a child's field conflict needs no retry: a watch reports its end
 }
 
 // isRollingOut spares the old ConfigMaps while a pod may still need one to restart. Until the StatefulSet controller has observed the
