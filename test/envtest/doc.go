@@ -5,4 +5,7 @@
 //
 // The test in differential_test.go changes objects at random, and compares each result with a dry run. SSA_SEEDS sets its number of seeds
 // for each kind. A failure prints the history of the object, and the command that repeats it.
+//
+// The test in lag_test.go runs an operator under a manager whose cache lags, while other managers edit, create and delete its objects. It
+// checks every stored revision for a lost value, finalizer or object, and for a wrong condition. SSA_LAG_SEEDS sets its number of seeds.
 package envtest

@@ -71,7 +71,7 @@ func (w *tenancy) step(name string, roll, pick int) {
 		foreign := &corev1.ConfigMap{ObjectMeta: w.meta(name + "-foreign-" + serial)}
 		w.must(controllerutil.SetControllerReference(owner, foreign, admin.Scheme()))
 		w.must(admin.Create(w.t.Context(), foreign, client.FieldOwner(rival)))
-	case roll < 91:
+	case roll < 89:
 		w.remove(child)
 	case roll < 97:
 		w.deleteOwner(owner, metav1.DeletePropagationOrphan)
@@ -112,9 +112,12 @@ func (w *tenancy) deleteOwner(owner *tenant, policy metav1.DeletionPropagation) 
 	for _, child := range w.fixedChildren(owner.Name) {
 		w.await("the adoption by "+owner.Name, func() bool { return !w.read(admin, child) || controllerUID(child) != "" })
 	}
+	w.finishDeletions(owner)
 	w.must(admin.Delete(w.t.Context(), owner, client.PropagationPolicy(policy)))
 	if policy == metav1.DeletePropagationOrphan {
-		w.finishDeletions(owner)
+		// The Secret goes first, so that the operator can see an orphan before it sees the deletion of the owner.
+		credentials := &corev1.Secret{ObjectMeta: w.meta(owner.Name)}
+		w.edit("garbage-collector", credentials, func() { credentials.OwnerReferences = nil })
 		for _, child := range w.childrenOf(owner) {
 			w.edit("garbage-collector", child, func() { child.SetOwnerReferences(nil) })
 		}

@@ -51,7 +51,7 @@ func TestOperatorWithALaggingCacheLosesNothing(t *testing.T) {
 			// Each kind in turn is the slowest.
 			lags := map[string]time.Duration{}
 			for i, resource := range []string{"poddisruptionbudgets", "secrets", "configmaps"} {
-				lags[resource] = time.Duration((seed+i)%3*50+random.IntN(30)) * time.Millisecond
+				lags[resource] = time.Duration([]int{0, 40, 150}[(seed+i)%3]+random.IntN(30)) * time.Millisecond
 			}
 			defer w.checkHistory(w.record(), fmt.Sprintf("%s=%d go test -run '%s$'", lagSeedsVariable, seed+1, t.Name()))
 			defer w.startOperator(lags)()

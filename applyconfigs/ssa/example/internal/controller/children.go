@@ -12,9 +12,9 @@ import (
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/ssa"
-
 	storev1 "example.com/store-operator/api/v1"
+
+	"mycompany.io/application-operator/applyconfigs/ssa"
 )
 
 // Each builder sets only the fields that the operator owns. ApplySet adds the controller reference.

@@ -96,7 +96,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, store *storev1.Store) (ctrl.
 		return ctrl.Result{}, reconcile.TerminalError(applyErr) // a retry cannot succeed
 	case applyErr != nil && !apierrors.IsConflict(applyErr):
 		return ctrl.Result{}, applyErr
-	case applyErr != nil, err != nil:
+	case apierrors.IsConflict(applyErr), apierrors.IsConflict(err):
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	}
 	return ctrl.Result{}, nil // a child's field conflict needs no retry: a watch reports its end
