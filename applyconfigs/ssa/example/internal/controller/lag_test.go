@@ -48,22 +48,26 @@ func testLaggingCache(t *testing.T, admin client.WithWatch, operator *rest.Confi
 	f.Expect(NewReconciler(mgr.GetClient()).SetupWithManager(mgr)).To(Succeed())
 	f.Eventually(log).Should(gbytes.Say("Starting workers"))
 
-	for i := range count {
-		store := newStore(fmt.Sprint("store-", i))
-		store.Namespace = namespace
-		f.Expect(admin.Create(t.Context(), store)).To(Succeed())
-	}
-	// Each Store changes as soon as it is synced, while the cache still lacks its children.
-	for done := map[string]bool{}; len(done) < count; {
-		store := next(stores).(*storev1.Store)
-		one := newFixture(t, admin, store)
-		f.Expect(meta.IsStatusConditionFalse(store.Status.Conditions, storev1.SyncedCondition)).To(BeFalse(), "%+v", store.Status)
-		switch store.Status.ObservedGeneration {
-		case 1:
-			edit(one, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Image = "valkey/valkey:9" })
-		case 2:
-			f.Expect(get(one, &appsv1.StatefulSet{}).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "valkey/valkey:9")))
-			done[store.Name] = true
+	// The first Store comes alone, because on a busy machine the cache can catch up while the others wait in the queue.
+	done := map[string]bool{}
+	for _, total := range []int{1, count} {
+		for i := len(done); i < total; i++ {
+			store := newStore(fmt.Sprint("store-", i))
+			store.Namespace = namespace
+			f.Expect(admin.Create(t.Context(), store)).To(Succeed())
+		}
+		// Each Store changes as soon as it is synced, while the cache still lacks its children.
+		for len(done) < total {
+			store := next(stores).(*storev1.Store)
+			one := newFixture(t, admin, store)
+			f.Expect(meta.IsStatusConditionFalse(store.Status.Conditions, storev1.SyncedCondition)).To(BeFalse(), "%+v", store.Status)
+			switch store.Status.ObservedGeneration {
+			case 1:
+				edit(one, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Image = "valkey/valkey:9" })
+			case 2:
+				f.Expect(get(one, &appsv1.StatefulSet{}).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "valkey/valkey:9")))
+				done[store.Name] = true
+			}
 		}
 	}
 	for range count {
