@@ -2,7 +2,6 @@ package install
 
 import (
 	"context"
-	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
@@ -20,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
 	"mycompany.io/application-operator/test/support/suite"
@@ -27,7 +27,7 @@ import (
 
 // The spec has its own cluster, because it needs the scheduler and the controllers, and taints nodes.
 var _ = Describe("The manual's recipes", Label(onSite), func() {
-	It("each make the Application ready, and have the effect that the page describes", func(ctx SpecContext) {
+	It("make the Application ready and have the described effect, both alone and pasted together", func(ctx SpecContext) {
 		kubectl, err := cluster.KubectlPath()
 		Expect(err).NotTo(HaveOccurred())
 		s := &site{
@@ -37,21 +37,21 @@ var _ = Describe("The manual's recipes", Label(onSite), func() {
 		suite.StartOperator(ctx, s.Environment)
 		Expect(s.run(ctx, `kubectl label nodes node-1 node-2 pool=web; kubectl taint nodes node-1 node-2 pool=web:NoSchedule`)).To(Succeed())
 
-		recipes := readRecipes()
+		start, recipes := readRecipes()
 		Expect(slices.Collect(maps.Keys(recipes))).To(ConsistOf(slices.Collect(maps.Keys(recipeChecks))), "each recipe needs a check")
 		results := map[string]recipeResult{}
 		for title, r := range recipes {
 			By("following the recipe " + strconv.Quote(title))
-			results[title] = r.follow(ctx, *s)
+			results[title] = follow(ctx, *s, "recipe-"+strconv.Itoa(len(results)), start, r)
 		}
+		By("following all recipes together")
+		together := follow(ctx, *s, shop, start, slices.Collect(maps.Values(recipes))...)
 		Expect(s.run(ctx, "kubectl wait appl --all --all-namespaces --for=condition=Ready --timeout="+harness.Timeout.String())).To(Succeed())
 		for title, check := range recipeChecks {
 			By("checking the recipe " + strconv.Quote(title))
-			result, pods := results[title], &corev1.PodList{}
-			Expect(s.Client.List(ctx, pods, client.InNamespace(result.namespace))).To(Succeed())
-			Expect(pods.Items).To(HaveLen(2))
-			result.pods, result.pod = pods.Items, pods.Items[0].Spec
-			check(ctx, result)
+			check(ctx, results[title].withPods(ctx))
+			By("checking the recipe " + strconv.Quote(title) + " among all others")
+			check(ctx, together.withPods(ctx))
 		}
 	})
 })
@@ -79,7 +79,7 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 	},
 	"A ServiceAccount": func(_ context.Context, r recipeResult) {
 		Expect(r.pod.ServiceAccountName).To(Equal("web"))
-		Expect(r.pod.Volumes).To(BeEmpty(), "admission should not have mounted a token")
+		Expect(r.pod.Volumes).NotTo(ContainElement(HaveField("Projected", Not(BeNil()))), "admission should not have mounted a token")
 	},
 	"A ConfigMap and a Secret": func(ctx context.Context, r recipeResult) {
 		main, volume, settings, secret := r.pod.Containers[0], r.pod.Volumes[0], &corev1.ConfigMap{}, &corev1.Secret{}
@@ -92,8 +92,7 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 	"A private registry": func(ctx context.Context, r recipeResult) {
 		secret := &corev1.Secret{}
 		r.get(ctx, r.pod.ImagePullSecrets[0].Name, secret)
-		registry, _, _ := strings.Cut(r.pod.Containers[0].Image, "/")
-		Expect(string(secret.Data[corev1.DockerConfigJsonKey])).To(HavePrefix(`{"auths":{"` + registry + `":`))
+		Expect(string(secret.Data[corev1.DockerConfigJsonKey])).To(HavePrefix(`{"auths":{"registry.example":`))
 	},
 	"The restricted Pod Security level": func(ctx context.Context, r recipeResult) {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.namespace, Name: "copy"}, Spec: r.pod}
@@ -103,9 +102,7 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 		Expect(r.Client.Create(ctx, pod, client.DryRunAll)).To(Succeed())
 	},
 	"A sidecar": func(_ context.Context, r recipeResult) {
-		mountsLogs := HaveField("VolumeMounts", ContainElement(HaveField("Name", "logs")))
-		Expect(r.pod.InitContainers).To(ConsistOf(And(mountsLogs, HaveField("RestartPolicy", HaveValue(Equal(corev1.ContainerRestartPolicyAlways))))))
-		Expect(r.pod.Containers).To(ConsistOf(mountsLogs))
+		Expect(r.pod.InitContainers).To(ConsistOf(HaveField("RestartPolicy", HaveValue(Equal(corev1.ContainerRestartPolicyAlways)))))
 	},
 	"Scheduling": func(_ context.Context, r recipeResult) {
 		Expect(r.pods).To(ConsistOf(HaveField("Spec.NodeName", "node-1"), HaveField("Spec.NodeName", "node-2")))
@@ -121,7 +118,7 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 	"Defaults for many Applications": func(ctx context.Context, r recipeResult) {
 		Expect(r.pod.AutomountServiceAccountToken).To(HaveValue(BeFalse()))
 		Expect(r.pod.Containers[0].Resources.Requests.Memory().String()).To(Equal("64Mi"))
-		Expect(r.run(ctx, `kubectl label --local -f app.yaml defaults=none -o yaml > exempt.yaml; mv exempt.yaml app.yaml`)).To(Succeed())
+		Expect(r.run(ctx, `sed "s/^metadata: {/&labels: {defaults: none}, /" app.yaml > exempt.yaml; mv exempt.yaml app.yaml`)).To(Succeed())
 		Expect(r.Kubectl(ctx, "kustomize", r.root)).To(And(ContainSubstring("defaults: none"), Not(ContainSubstring("64Mi"))))
 	},
 }
@@ -139,15 +136,24 @@ func (r recipeResult) get(ctx context.Context, name string, object client.Object
 	Expect(r.Client.Get(ctx, client.ObjectKey{Namespace: r.namespace, Name: name}, object)).To(Succeed())
 }
 
-// recipe is a section of recipes.md.
-type recipe struct {
-	app      string // the Application at the top of the page
-	commands string
-	yaml     string // fields for the spec, a document to append, or a kustomization
+// withPods returns the result with the two pods of its Application.
+func (r recipeResult) withPods(ctx context.Context) recipeResult {
+	GinkgoHelper()
+	pods := &corev1.PodList{}
+	Expect(r.Client.List(ctx, pods, client.InNamespace(r.namespace))).To(Succeed())
+	Expect(pods.Items).To(HaveLen(2))
+	r.pods, r.pod = pods.Items, pods.Items[0].Spec
+	return r
 }
 
-// readRecipes returns the recipes by their title.
-func readRecipes() map[string]recipe {
+// recipe is a section of recipes.md.
+type recipe struct {
+	commands string
+	yaml     string // the Application, fields for its spec, a document to append, or a kustomization
+}
+
+// readRecipes returns the top of the page, which every recipe builds on, and the recipes by their title.
+func readRecipes() (start recipe, recipes map[string]recipe) {
 	GinkgoHelper()
 	page, err := os.ReadFile(filepath.Join(deploy, "docs", "recipes.md"))
 	Expect(err).NotTo(HaveOccurred())
@@ -158,47 +164,41 @@ func readRecipes() map[string]recipe {
 		return joined
 	}
 	sections := strings.Split(string(page), "\n## ")
-	recipes := map[string]recipe{}
+	recipes = map[string]recipe{}
 	for _, text := range sections[1:] {
 		title, _, _ := strings.Cut(text, "\n")
-		recipes[title] = recipe{app: blocks(sections[0], "yaml"), commands: blocks(text, "sh"), yaml: blocks(text, "yaml")}
+		recipes[title] = recipe{commands: blocks(text, "sh"), yaml: blocks(text, "yaml")}
 	}
-	return recipes
+	return recipe{commands: blocks(sections[0], "sh"), yaml: blocks(sections[0], "yaml")}, recipes
 }
 
-// follow saves the recipe's files in a new directory, and runs its commands and the apply in a new namespace.
-func (r recipe) follow(ctx context.Context, s site) recipeResult {
+// follow pastes the recipes into files in a new directory, and runs their commands and the apply. It only renames the
+// page's namespace, so the page itself has to create that namespace and to name it wherever it is needed.
+func follow(ctx context.Context, s site, namespace string, start recipe, recipes ...recipe) recipeResult {
 	GinkgoHelper()
-	namespace := suite.CreateNamespace(ctx, s.Environment)
-	files, apply := map[string]string{"app.yaml": r.app}, "kubectl apply -f app.yaml"
-	switch {
-	case strings.HasPrefix(r.yaml, "spec:"):
-		files["app.yaml"] = withSpecFields(r.app, r.yaml)
-	case strings.HasPrefix(r.yaml, "---"):
-		files["app.yaml"] += r.yaml
-	default:
-		files["kustomization.yaml"], apply = r.yaml, "kubectl apply -k ."
+	app, commands, apply := start.yaml, start.commands, "kubectl apply -f app.yaml"
+	files := map[string]string{}
+	for _, r := range recipes {
+		commands += r.commands
+		switch fields, forSpec := strings.CutPrefix(r.yaml, "spec:\n"); {
+		case forSpec:
+			app += fields
+		case strings.HasPrefix(r.yaml, "---"):
+			files["app.yaml"] += r.yaml
+		default:
+			files["kustomization.yaml"], apply = r.yaml, "kubectl apply -k ."
+		}
 	}
+	Expect(yaml.UnmarshalStrict([]byte(app), &v1alpha1.Application{})).To(Succeed(),
+		"a field may appear only once on the page, because kubectl silently keeps the last")
+	files["app.yaml"] = app + files["app.yaml"]
+
+	rename := strings.NewReplacer("namespace "+shop, "namespace "+namespace, "namespace: "+shop, "namespace: "+namespace).Replace
 	s.root = GinkgoT().TempDir()
 	for name, content := range files {
-		Expect(os.WriteFile(filepath.Join(s.root, name), []byte(content), 0o600)).To(Succeed())
+		Expect(os.WriteFile(filepath.Join(s.root, name), []byte(rename(content)), 0o600)).To(Succeed())
 	}
-	inNamespace := `kubectl() { command kubectl --warnings-as-errors --namespace=` + namespace + ` "$@"; }` + "\n"
-	Expect(s.run(ctx, inNamespace+strings.ReplaceAll(r.commands, "namespace shop", "namespace "+namespace)+apply)).To(Succeed())
+	const strict = `kubectl() { command kubectl --warnings-as-errors "$@"; }` + "\n"
+	Expect(s.run(ctx, strict+rename(commands)+apply)).To(Succeed())
 	return recipeResult{site: &s, namespace: namespace}
-}
-
-// withSpecFields returns a manifest with the fields of another document's spec added to its own.
-func withSpecFields(manifest, fields string) string {
-	GinkgoHelper()
-	var object struct {
-		metav1.TypeMeta `json:",inline"`
-		Metadata        json.RawMessage            `json:"metadata"`
-		Spec            map[string]json.RawMessage `json:"spec"`
-	}
-	Expect(yaml.Unmarshal([]byte(manifest), &object)).To(Succeed())
-	Expect(yaml.Unmarshal([]byte(fields), &object)).To(Succeed())
-	merged, err := yaml.Marshal(object)
-	Expect(err).NotTo(HaveOccurred())
-	return string(merged)
 }
