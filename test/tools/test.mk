@@ -25,7 +25,7 @@ export GORACE ?= atexit_sleep_ms=0
 # Identifies this run of make, so that its suites build the operator and the plugin only once.
 export TEST_RUN := $(or $(TEST_RUN),$(shell date +%s))
 # Fewer garbage collections trade memory for CPU time in every process that these targets start.
-test test-unit test-stories test-programs test-example test-mutation fuzz: export GOGC ?= 400
+test test-unit test-stories test-programs test-example test-envtest test-mutation fuzz: export GOGC ?= 400
 
 # Unit tests
 
@@ -80,6 +80,10 @@ test-example: $(ASSETS)
 	@copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && trap 'exit 1' HUP INT TERM && \
 		cp -R $(EXAMPLE)/. "$$copy" && cd "$$copy" && echo "example: in $$copy" && \
 		$(GO) mod edit -replace='$(MODULE)=$(CURDIR)' && $(call go-test,,./...)
+
+.PHONY: test-envtest
+test-envtest: $(ASSETS) ## Run only the conflict tests in test/envtest, on a real API server
+	$(call go-test,,-count=1 -v ./test/envtest)
 
 ##@ Long tests and benchmarks
 
