@@ -16,7 +16,7 @@ controlplane: ## Build etcd, the Kubernetes control plane, kubectl and kwok into
 	@$(GO) -C test/tools/dev/controlplane run ./build
 
 .PHONY: picture
-picture: $(ASSETS) ## Take the screenshot of the plugin's page for its README; needs Chromium
+picture: $(ASSETS) ## Take the screenshot of the plugin's page for the READMEs; needs Chromium
 	mkdir -p $(BIN)/screens
 	SCREENSHOTS=$(BIN)/screens $(GO) -C test/suites/browser test -count=1 -run 'TestPages/live-light' .
 	cp $(BIN)/screens/live-light.png cmd/kubectl-application/page.png

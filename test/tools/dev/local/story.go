@@ -20,6 +20,24 @@ const (
 	replicasPath  = `-o=jsonpath={.spec.replicas}`
 )
 
+// ownersCommand prints the Deployment with its managedFields.
+var ownersCommand = []string{"get", deployment, "--show-managed-fields", "--output", "yaml", "--namespace", sampleNamespace}
+
+// twoOwners is the README's excerpt from the output of ownersCommand, after a user has scaled the Deployment.
+const twoOwners = `…
+                f:image: {}
+…
+    manager: application-operator
+    operation: Apply
+…
+      f:spec:
+        f:replicas: {}
+    manager: kubectl
+    operation: Update
+    subresource: scale
+…
+`
+
 func showDeployment(ctx context.Context, t *terminal, i *installation) error {
 	t.say("1. An Application becomes a Deployment and a Service.")
 	if err := i.applySamples(ctx, t); err != nil {
@@ -48,6 +66,9 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 		[]string{namespaceFlag, "wait", application, "--for=condition=Synced=False", waitLimit},
 		[]string{namespaceFlag, "get", application},
 	); err != nil {
+		return err
+	}
+	if err := t.excerpt(ctx, twoOwners, ownersCommand...); err != nil {
 		return err
 	}
 	synced, err := t.kubectl(ctx, namespaceFlag, "get", application, syncedPath)
