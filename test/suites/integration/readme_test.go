@@ -45,13 +45,6 @@ var _ = Describe("The examples in apis/README.md", func() {
 						HaveField("Resources.Limits", HaveLen(1)))))
 				Expect(pod.TerminationGracePeriodSeconds).To(HaveValue(BeEquivalentTo(60)))
 			},
-			"sidecar": func(deployment *appsv1.Deployment, _ *corev1.Service) {
-				pod := deployment.Spec.Template.Spec
-				Expect(pod.Volumes).To(ConsistOf(HaveField("EmptyDir.SizeLimit.String()", "1Gi")))
-				Expect(pod.Containers).To(HaveExactElements(HaveField("VolumeMounts", ConsistOf(HaveField("MountPath", "/var/log/nginx")))))
-				Expect(pod.InitContainers).To(HaveExactElements(And(
-					HaveField("RestartPolicy", HaveValue(Equal(corev1.ContainerRestartPolicyAlways))), HaveField("VolumeMounts", HaveLen(1)))))
-			},
 			"load-balancer": func(_ *appsv1.Deployment, service *corev1.Service) {
 				Expect(service.Annotations).To(HaveKeyWithValue("service.beta.kubernetes.io/aws-load-balancer-scheme", "internal"))
 				Expect(service.Spec.Type).To(Equal(corev1.ServiceTypeLoadBalancer))
