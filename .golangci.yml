@@ -163,7 +163,7 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: the plugin may import apis and applyconfigs, but not the operator
-        # The layers of the plugin. See cmd/kubectl-application/README.md.
+        # The layers of the plugin. See cmd/kubectl-application/internal/README.md.
         plugin-command:
           list-mode: lax
           files: ["**/cmd/kubectl-application/internal/command/**", "!$test"]
