@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -40,6 +41,9 @@ func TestUsageErrorsSetTheExitCode(t *testing.T) {
 	}{
 		{args: []string{"nonsense"}, code: 1, want: `error: unknown command "nonsense" for "kubectl application"` + "\n"},
 		{args: []string{"conflict"}, code: 1, want: `error: unknown command "conflict" for "kubectl application"; did you mean conflicts?`},
+		{args: []string{"logs", "web", "-f"}, code: 1, want: `error: unknown command "logs" for "kubectl application". To read the logs`},
+		{args: []string{"history", "web"}, code: 1, want: `error: unknown command "history" for "kubectl application". To list the revisions`},
+		{args: []string{"--nonsense"}, code: 1, want: "error: unknown flag: --nonsense"},
 		{args: []string{"owners"}, code: 1, want: "error: name an Application"},
 		{args: []string{"owners", "--nonsense"}, code: 1, want: "error: unknown flag: --nonsense"},
 		{args: []string{"take", "web"}, code: 1, want: "error: no field: name one with --field"},
@@ -92,6 +96,8 @@ func TestPluginPrintsCompletionsWhenRunUnderCompleterName(t *testing.T) {
 	}
 }
 
+var commitName = regexp.MustCompile(`\b[0-9a-f]{7,40}\b`)
+
 func TestEveryCommandHasHelpExamplesAndCompletion(t *testing.T) {
 	root := newRootCommand(cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard()))
 	for _, command := range root.Commands() {
@@ -116,6 +122,9 @@ func TestEveryCommandHasHelpExamplesAndCompletion(t *testing.T) {
 		for line := range strings.Lines(help) {
 			if strings.Contains(line, "kubectl-application ") {
 				t.Errorf("%s --help names the binary: %s", command.Name(), line)
+			}
+			if commitName.MatchString(line) {
+				t.Errorf("%s --help names a commit: %s", command.Name(), line)
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -44,6 +45,7 @@ those entries with your own permissions.`,
 		SilenceUsage:  true,
 		RunE:          func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
+	root.SetFlagErrorFunc(preferUnknownCommand)
 	root.SetIn(f.In)
 	root.SetOut(f.Out)
 	root.SetErr(f.ErrOut)
@@ -71,10 +73,27 @@ those entries with your own permissions.`,
 	return root
 }
 
-// knownCommand rejects an unknown subcommand, and suggests the most similar one.
+// pointers maps the commands that users expect, but that the plugin lacks, to the ones that do their job.
+var pointers = map[string]string{
+	"logs":    "To read the logs of an Application's pods, run:\n  kubectl logs deployment/NAME --all-pods",
+	"history": "To list the revisions of an Application with their images, run:\n  kubectl application status NAME",
+}
+
+// preferUnknownCommand reports an unknown subcommand instead of its flags, as in "logs web --follow".
+func preferUnknownCommand(cmd *cobra.Command, err error) error {
+	if cmd.HasParent() {
+		return err
+	}
+	return cmp.Or(knownCommand(cmd, cmd.Flags().Args()), err)
+}
+
+// knownCommand rejects an unknown subcommand, and suggests the one that does its job, or else the most similar one.
 func knownCommand(root *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
+	}
+	if pointer, has := pointers[args[0]]; has {
+		return fmt.Errorf("unknown command %q for %q. %s", args[0], root.CommandPath(), pointer)
 	}
 	var known []string
 	for _, command := range root.Commands() {

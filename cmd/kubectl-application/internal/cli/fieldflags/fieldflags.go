@@ -39,11 +39,11 @@ func (f *Flags) AddField(cmd *cobra.Command, complete cobra.CompletionFunc) {
 	cli.CompleteChoices(cmd, "object", objectNames)
 }
 
-// AddConflicts adds all flags that select conflicts: --field, --object, --all and --manager.
-func (f *Flags) AddConflicts(cmd *cobra.Command) {
+// AddConflicts adds all flags that select conflicts: --field, --object, --all and --manager. allUsage says what --all means
+// for the command.
+func (f *Flags) AddConflicts(cmd *cobra.Command, allUsage string) {
 	f.AddField(cmd, f.factory.CompleteFrom(f.conflictingFields))
-	cmd.Flags().BoolVar(&f.All, "all", false,
-		"All conflicting fields. Cannot be combined with --field. With --manager, take also takes that manager's other fields.")
+	cmd.Flags().BoolVar(&f.All, "all", false, allUsage+" Cannot be combined with --field.")
 	cmd.Flags().StringVar(&f.Manager, "manager", "", "Only the fields of this field manager.")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("manager", f.CompleteManagers()))
 }

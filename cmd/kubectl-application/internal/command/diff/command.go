@@ -59,7 +59,7 @@ tool used for this Application before, and names it in a comment.
 The plugin knows neither the operator's flags nor its memory. It reports a conflict with a manager that the operator takes
 over under --legacy-field-managers, and takes the replica count of a deleted Deployment from the Application's status.
 
-You need permission to patch the Deployment and the Service, and to create them if they do not exist yet.
+You need permission to patch the Application's children, and to create them if they do not exist yet.
 KUBECTL_EXTERNAL_DIFF sets the program that compares them, as for kubectl diff.
 
 The exit code is 0 if nothing would change and there is no conflict, 1 if there are changes or conflicts, and 2 if the

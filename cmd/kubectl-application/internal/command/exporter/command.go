@@ -20,11 +20,11 @@ import (
 func NewCommand(f *cli.Factory) *cobra.Command {
 	return &cobra.Command{
 		Use:   "export NAME",
-		Short: "Print the Deployment and the Service of an Application as plain manifests",
-		Long: `Print the live Deployment and Service of an Application as plain manifests, without the operator's labels and owner
-references, and without the API server's defaults.
+		Short: "Print the children of an Application as plain manifests",
+		Long: `Print all live children of an Application as plain manifests: its Deployment, and any Service, HorizontalPodAutoscaler,
+PodDisruptionBudget and HTTPRoute. The operator's labels and owner references, and the API server's defaults, are left out.
 
-Nothing is changed. Standard error shows the commands that delete the Application and keep its Deployment and Service,
+Nothing is changed. Standard error shows the commands that delete the Application and keep its children,
 and the steps to take first if the Application comes from Git or a chart.`,
 		Example: `  # Continue without the Application
   kubectl application export web > web.yaml`,
@@ -63,7 +63,7 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 		return err // the manifests are incomplete, so the deletion commands are not printed
 	}
 	if len(controlled) == 0 {
-		return fmt.Errorf("application %s has neither a Deployment nor a Service", name)
+		return fmt.Errorf("application %s controls no children", name)
 	}
 	manifestview.OrphanSteps(f.ErrOut, f.DeletionTarget(c.Namespace), s.App.Name)
 	return nil

@@ -79,7 +79,7 @@ fields: a changed value may conflict, and a removed field stays.`,
 	o.input.AddFlags(cmd, "Deployments and their other objects")
 	flags.BoolVar(&o.all, "all", false, "Import all Deployments of the namespace.")
 	flags.BoolVar(&o.longForm, "long-form", false,
-		"Use only the short fields that release 571a6ade has, and write the rest, such as volumes and further ports, in spec.deployment and spec.service.")
+		"Use only the basic short fields, and write the rest, such as volumes and further ports, in spec.deployment and spec.service.")
 	flags.StringVar(&o.dryRun, "dry-run", "",
 		"Whether to check the adoption in a dry run: server or none. Default: server for objects in the cluster, none for files.")
 	flags.BoolVar(&o.adopt, "adopt", false,

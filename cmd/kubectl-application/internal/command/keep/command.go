@@ -51,7 +51,7 @@ records who ran the command.`,
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
 	}
-	o.selected.AddConflicts(cmd)
+	o.selected.AddConflicts(cmd, "Keep the live values of all conflicting fields.")
 	cmd.Flags().BoolVar(&o.unset, "unset", false, "Remove the fields from the spec, instead of setting them to the live values.")
 	o.AddYes(cmd)
 	o.AddDryRun(cmd)

@@ -32,7 +32,7 @@ cluster.
 With --type, all objects of a type are listed, as a table with a row for each manager.
 With --filename, objects are read from files, which must include managedFields, and no cluster is needed.`
 
-const example = `  # Who owns the fields of the Deployment and the Service of the Application web?
+const example = `  # Who owns the fields of the children of the Application web?
   kubectl application owners web
 
   # The owners of the Application's status fields

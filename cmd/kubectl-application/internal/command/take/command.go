@@ -56,7 +56,7 @@ one line each and asks once; after an interruption, run it again.`,
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
-	o.selected.AddConflicts(cmd)
+	o.selected.AddConflicts(cmd, "Take all conflicting fields. With --manager, also take that manager's other fields.")
 	flags := cmd.Flags()
 	flags.BoolVar(&o.shared, "shared", false,
 		"The fields that already have the spec's value, so that their next change causes no conflict. No value changes.")

@@ -16,8 +16,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/treeview"
 )
 
-const long = `Show an Application, its Deployment and Service, and the ReplicaSets and Pods of the Deployment: how many pods are
-ready, the state, and the number of conflicting fields.
+const long = `Show an Application with all its children: the Deployment with its ReplicaSets and Pods, and any Service,
+HorizontalPodAutoscaler, PodDisruptionBudget and HTTPRoute. Each line has the number of ready pods, the state, and the
+number of conflicting fields.
 
 CONFLICTS is the number of fields that another manager owns with a value that differs from the spec.
 "kubectl application status" has the details. ReplicaSets without pods are only counted. Without NAME, all Applications
