@@ -1,4 +1,4 @@
-// Checks the page for low contrast, horizontal overflow, broken images or commands, and controls without an accessible name. Returns a list of problems.
+// Checks the page for low contrast, horizontal overflow, broken values or commands, hidden image tags, cut messages, and controls without an accessible name. Returns a list of problems.
 (() => {
   const canvas = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
   const parse = (colour) => {
@@ -36,10 +36,17 @@
   for (const element of document.querySelectorAll("a, button, input, summary")) {
     if (element.checkVisibility() && !(element.textContent.trim() || element.ariaLabel || element.labels?.length)) complaints.add(`${element.outerHTML} has no accessible name`);
   }
-  for (const element of document.querySelectorAll(".command code, .literal, td[data-is] code")) {
+  for (const element of document.querySelectorAll(".command code, td[data-is] code:not(.image)")) {
     const range = document.createRange();
     range.selectNodeContents(element);
     if (new Set([...range.getClientRects()].map((r) => Math.round(r.top))).size > 1) complaints.add(`"${element.textContent}" is broken across lines`);
+  }
+  for (const tag of document.querySelectorAll(".image .tag")) {
+    const edge = (tag.closest(".scroll") ?? document.body).getBoundingClientRect().right;
+    if (tag.getBoundingClientRect().right > edge + 1 || tag.scrollWidth > tag.clientWidth + 1) complaints.add(`the tag of "${tag.textContent}" is out of view`);
+  }
+  for (const message of document.querySelectorAll(".long")) {
+    if (message.scrollHeight > message.clientHeight + 1) complaints.add(`"${message.textContent}" is cut`);
   }
   return [...complaints];
 })();

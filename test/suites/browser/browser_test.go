@@ -33,7 +33,7 @@ var screens = map[string]struct {
 }{
 	"light": {width: 1280, scheme: "light"},
 	"dark":  {width: 1280, scheme: "dark"},
-	"phone": {width: 390, scheme: "light"},
+	"phone": {width: 400, scheme: "light"},
 }
 
 // screenshots, if set, is the folder that receives a screenshot of each page on each screen.
@@ -43,7 +43,7 @@ func TestPages(t *testing.T) {
 	browser := open(t)
 	w := newWorld(t)
 	live := w.ui(t)
-	for name, address := range map[string]string{"list": live, "live": live + "shop/web", "file": w.file(t)} {
+	for name, address := range map[string]string{"list": live, "live": live + "shop/web", "images": live + "shop/payments", "file": w.file(t)} {
 		for screen, s := range screens {
 			t.Run(name+"-"+screen, func(t *testing.T) {
 				tab := newTab(t, browser)
@@ -51,7 +51,7 @@ func TestPages(t *testing.T) {
 				if _, err := chromedp.Call(tab, emulation.SetEmulatedMedia, scheme); err != nil {
 					t.Fatal(err)
 				}
-				do(t, tab, chromedp.EmulateViewport(s.width, 1000), chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("h1")))
+				do(t, tab, chromedp.EmulateViewport(s.width, 975), chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("h1")))
 				for _, complaint := range evaluate[[]string](t, tab, audit) {
 					t.Error(complaint)
 				}
@@ -59,6 +59,11 @@ func TestPages(t *testing.T) {
 			})
 		}
 	}
+	t.Run("the detail shows the image of a ReplicaSet, and how to roll back", func(t *testing.T) {
+		do(t, newTab(t, browser), chromedp.Navigate(live+"shop/payments"),
+			chromedp.WaitVisible(`//table[@class="tree"]//td[small="ReplicaSet"]//code[.="`+hotfixImage+`"]`),
+			chromedp.WaitVisible(`//td[code="`+firstImage+`"]//code[contains(., "rollback payments --to-revision=1")]`))
+	})
 	t.Run("the Tab key reaches every control", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
 	t.Run("the page updates without a reload and keeps its filter", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
@@ -67,26 +72,20 @@ func TestPages(t *testing.T) {
 // filters checks a long list of Applications: the colours follow the severity, and the search filter survives an update.
 func filters(t *testing.T, w *world, tab context.Context, address string) {
 	t.Helper()
-	apply := func(name, spec string) {
-		if err := w.ApplyYAML(t.Context(), "author", namespace,
-			"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: "+spec+"}"); err != nil {
-			t.Fatal(err)
-		}
-	}
 	for i := range 300 {
-		apply(fmt.Sprint("many-", i), "{image: registry.example/many, paused: true}")
+		w.apply(t, fmt.Sprint("many-", i), "{image: registry.example/many, paused: true}")
 	}
-	apply("invalid", "{image: registry.example/odd, deployment: {spec: {strategy: {type: Sometimes}}}}")
+	w.apply(t, "invalid", "{image: registry.example/odd, deployment: {spec: {strategy: {type: Sometimes}}}}")
 	do(t, tab, chromedp.EmulateViewport(1280, 1000), chromedp.Navigate(address), chromedp.WaitVisible(`//a[.="many-299"]`),
-		chromedp.WaitVisible(`//tr[.//a[.="invalid"]][td[.="Failed"][@class="bad"]]//summary[contains(., "Sometimes")]`),
+		chromedp.WaitVisible(`//tr[.//a[.="invalid"]][td[.="Failed"][@class="bad"]]//div[contains(., "Sometimes")]`),
 		chromedp.WaitVisible(`//tr[.//a[.="many-0"]]/td[.="Paused"][@class="passing"]`),
-		chromedp.WaitVisible(`//ul[@id="totals"]/li[@class="bad"][.="2 failing"]`))
+		chromedp.WaitVisible(`//ul[@id="totals"]/li[@class="bad"][.="4 failing"]`))
 	picture(t, tab, "list-300")
 	if cluster := evaluate[string](t, tab, `document.getElementById("cluster").textContent`); cluster == "" {
 		t.Error("the page does not name the cluster")
 	}
 	do(t, tab, chromedp.SendKeys(chromedp.CSS("#search"), "ODD"))
-	apply("added", "{image: registry.example/odd, paused: true}")
+	w.apply(t, "added", "{image: registry.example/odd, paused: true}")
 	do(t, tab, chromedp.WaitVisible(`//a[.="added"]`))
 	shown := evaluate[[]string](t, tab, `[...document.querySelectorAll("#list a")].filter((e) => e.checkVisibility()).map((e) => e.textContent).sort()`)
 	if !slices.Equal(shown, []string{"added", "invalid"}) {

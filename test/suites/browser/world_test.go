@@ -11,9 +11,16 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-const namespace = "shop"
+const (
+	namespace = "shop"
 
-// world is a cluster in which the Application "web" has two conflicting fields.
+	registryPath = "123456789012.dkr.ecr.eu-central-1.registry.example/platform/payments-team/"
+	firstImage   = registryPath + "payments-api:2026.11.30-rc.4@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+	hotfixImage  = registryPath + "payments-api:hotfix-4e1243bd22c66e76c2ba9eddc1f91394e57f9f83"
+)
+
+// world is a cluster in which the Application "web" has two conflicting fields, "payments" has long images and a hotfix, and
+// "invoices" has an invalid spec.
 type world struct {
 	*harness.Environment
 
@@ -43,18 +50,33 @@ func newWorld(t *testing.T) *world {
 			t.Error(err)
 		}
 	})
+	w.kubectl(t, "apply", "--server-side", "--kustomize", "../../../deploy/samples")
+	w.apply(t, "payments", "{image: '"+firstImage+"'}")
 	for _, command := range []string{
-		"apply --server-side --kustomize ../../../deploy/samples",
 		"wait --for=condition=Ready application.application.mycompany.io --all --timeout=3m",
+		"wait --for=jsonpath={.status.history[0].number}=1 application.application.mycompany.io/payments --timeout=3m",
+		"set image deployment/payments app=" + hotfixImage,
 		"scale deployment/web --replicas=5",
 		"set env deployment/web GREETING=hello",
+		"rollout status deployment/web --timeout=3m",
 		"set image deployment/web app=nginx:1.30",
 		"wait --for=condition=Ready=false application.application.mycompany.io/web --timeout=3m",
 		"rollout status deployment/web --timeout=3m",
+		"rollout status deployment/payments --timeout=3m",
 	} {
 		w.kubectl(t, strings.Fields(command)...)
 	}
+	w.apply(t, "invoices", "{image: '"+firstImage+"', resources: {requests: {memory: 2Gi}, limits: {memory: 1Gi}}}")
+	w.kubectl(t, "wait", "--for=condition=Synced=false", "application.application.mycompany.io/invoices", "--timeout=3m")
 	return w
+}
+
+func (w *world) apply(t *testing.T, name, spec string) {
+	t.Helper()
+	if err := w.ApplyYAML(t.Context(), "author", namespace,
+		"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: "+spec+"}"); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func (w *world) kubectl(t *testing.T, args ...string) {

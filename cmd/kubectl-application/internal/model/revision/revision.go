@@ -50,6 +50,16 @@ func Recorded(app *v1alpha1.Application, replicaSet *appsv1.ReplicaSet) (v1alpha
 	return v1alpha1.Revision{}, false
 }
 
+// Image returns the image of a ReplicaSet's main container, or of its first one if the main container had another name.
+func Image(app *v1alpha1.Application, replicaSet *appsv1.ReplicaSet) string {
+	containers := replicaSet.Spec.Template.Spec.Containers
+	if len(containers) == 0 {
+		return ""
+	}
+	main := slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() })
+	return containers[max(main, 0)].Image
+}
+
 // Template returns a copy of a ReplicaSet's pod template as the Deployment had it.
 func Template(replicaSet *appsv1.ReplicaSet) *corev1.PodTemplateSpec {
 	template := replicaSet.Spec.Template.DeepCopy()

@@ -43,7 +43,7 @@ type Ranked struct {
 // ones, each from the newest. An unknown revision with available pods precedes those without. The current revision is
 // included, because the spec may not have reached the Deployment.
 //
-// This is the only ranking: the commands rollback, wait and status all use it.
+// This is the only ranking: the commands rollback, wait and status, and the page, all use it.
 func Rank(s *state.State) (ranked []Ranked) {
 	for i := range s.ReplicaSets {
 		rs := &s.ReplicaSets[i]

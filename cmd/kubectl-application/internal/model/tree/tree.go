@@ -18,12 +18,15 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // Row is one line of the tree, with the rows below it.
 type Row struct {
 	Name, Ready, Status string
+	// Image is the image of a ReplicaSet's main container. It is empty for other objects.
+	Image string
 	// Conflicts is the number of conflicting fields. It is empty for objects that the operator does not apply, such as
 	// pods.
 	Conflicts string
@@ -32,9 +35,6 @@ type Row struct {
 	Severity state.Severity
 	Children []Row
 }
-
-// revisionAnnotation holds the revision number that the Deployment controller gives a ReplicaSet.
-const revisionAnnotation = "deployment.kubernetes.io/revision"
 
 // Of returns the tree of an Application that has the given conflicts.
 func Of(found *state.State, conflicting []conflicts.Conflict) Row {
@@ -208,10 +208,11 @@ func replicaSetRow(found *state.State, replicaSet *appsv1.ReplicaSet) Row {
 	r := Row{
 		Name:    "ReplicaSet/" + replicaSet.Name,
 		Ready:   fmt.Sprintf("%d/%d", replicaSet.Status.ReadyReplicas, ptr.Deref(replicaSet.Spec.Replicas, 1)),
+		Image:   revision.Image(found.App, replicaSet),
 		Created: replicaSet.CreationTimestamp.Time,
 	}
-	if revision := replicaSet.Annotations[revisionAnnotation]; revision != "" {
-		r.Status = "revision " + revision
+	if number := revision.Number(replicaSet); number > 0 {
+		r.Status = fmt.Sprintf("revision %d", number)
 	}
 	pods := state.ControlledBy(replicaSet, found.Pods)
 	slices.SortFunc(pods, func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })

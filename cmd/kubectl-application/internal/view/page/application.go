@@ -9,18 +9,20 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Application holds the data of the status, conflicts and tree commands for one Application.
+// Application holds the data of the status, conflicts and tree commands for one Application, and its history.
 type Application struct {
 	*status.Report
 
 	ConflictDetails conflicts.Report
 	Tree            tree.Row
+	Revisions       []rollback.Entry
 }
 
 // Of builds the page's data for an Application. If redact is set, the values of environment variables are hidden.
@@ -40,7 +42,7 @@ func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
 			report.Cause, report.Problem = "", "" // the table has its own heading
 		}
 	}
-	return Application{Report: report, ConflictDetails: details, Tree: tree.Of(s, found)}, err
+	return Application{Report: report, ConflictDetails: details, Tree: tree.Of(s, found), Revisions: rollback.History(target, s)}, err
 }
 
 // Messages returns the texts about the Application's problems and warnings, the main problem first.

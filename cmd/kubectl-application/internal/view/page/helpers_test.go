@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
@@ -73,7 +74,8 @@ func application(name, kind, field, manager, subresource string) page.Applicatio
 			}},
 			Commands: [][2]string{{"To restore the spec's values", "kubectl application take web --all"}},
 		},
-		Tree: tree.Row{Children: []tree.Row{{Name: "Deployment/" + name, Status: name, Children: []tree.Row{{Name: "ReplicaSet/" + name}}}}},
+		Tree:      tree.Row{Children: []tree.Row{{Name: "Deployment/" + name, Status: name, Children: []tree.Row{{Name: "ReplicaSet/" + name, Image: name}}}}},
+		Revisions: []rollback.Entry{{Number: 1, Image: name, RolledOut: now, Command: name}},
 	}
 }
 

@@ -62,7 +62,11 @@ func clock(t, now time.Time) string {
 func (v view) Taken() string { return v.Now.Format("2 January 2006, 15:04 MST") }
 
 // row is a row in the table of conflicts: one owner of one conflicting field.
-type row struct{ Field, Object, Desired, Live, Owner, Since, Anchor string }
+type row struct {
+	Field, Object, Desired, Live, Owner, Since, Anchor string
+	// IsImage is set if Desired and Live are whole image references.
+	IsImage bool
+}
 
 // Rows returns the table of conflicts, with a row for each owner of each field.
 func (v view) Rows(of conflicts.Report) []row {
@@ -70,9 +74,15 @@ func (v view) Rows(of conflicts.Report) []row {
 	for i := range of.Conflicts {
 		c := &of.Conflicts[i]
 		desired, live := conflictview.Values(c)
+		desiredText, _ := c.Desired.(string)
+		liveText, _ := c.Live.(string)
+		isImage := strings.HasSuffix(c.Field, "].image") && desiredText != "" && liveText != ""
+		if isImage {
+			desired, live = desiredText, liveText
+		}
 		for _, owner := range c.Owners {
 			r := row{
-				Field: c.Field, Object: c.Reference(), Desired: desired, Live: live,
+				Field: c.Field, Object: c.Reference(), Desired: desired, Live: live, IsImage: isImage,
 				Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)],
 			}
 			if owner.Since != nil {

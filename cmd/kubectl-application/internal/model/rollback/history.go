@@ -1,0 +1,69 @@
+package rollback
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// Entry is one revision of an Application's history.
+type Entry struct {
+	Number int64
+	Image  string
+	// RolledOut is zero if status.history lacks the revision.
+	RolledOut time.Time
+	Standing  Standing
+	// IsCurrent is set if the Deployment has the revision's pod template, and IsDeleted if its ReplicaSet is known to be gone.
+	IsCurrent, IsDeleted bool
+	// Command restores the revision. It is empty for the current revision, and for any that Rank does not offer.
+	Command string
+}
+
+// History returns the Deployment's ReplicaSets and the entries of status.history that have none, the newest first.
+func History(target shell.Target, s *state.State) (entries []Entry) {
+	if s.Deployment != nil && metav1.IsControlledBy(s.Deployment, s.App) {
+		entries = replicaSetEntries(target, s)
+	}
+	for _, recorded := range s.App.Status.History {
+		if len(entries) > 0 && revision.Find(s.ReplicaSets, recorded.Number) != nil {
+			continue
+		}
+		entry := Entry{
+			Number: recorded.Number, Image: recorded.Image, RolledOut: recorded.Time.Time,
+			IsDeleted: !s.PodsReadAt.IsZero() && s.ReplicaSetsErr == nil,
+		}
+		if recorded.Crashed {
+			entry.Standing = Crashed
+		}
+		entries = append(entries, entry)
+	}
+	slices.SortFunc(entries, func(a, b Entry) int { return cmp.Compare(b.Number, a.Number) })
+	return entries
+}
+
+func replicaSetEntries(target shell.Target, s *state.State) (entries []Entry) {
+	current, ranked := revision.Current(s.Deployment, s.ReplicaSets), Rank(s)
+	canRollBack := s.Invalid == nil && s.App.DeletionTimestamp == nil
+	for i := range s.ReplicaSets {
+		rs := &s.ReplicaSets[i]
+		recorded, _ := revision.Recorded(s.App, rs)
+		entry := Entry{
+			Number: revision.Number(rs), Image: revision.Image(s.App, rs), RolledOut: recorded.Time.Time,
+			Standing: StandingOf(s, rs), IsCurrent: rs == current,
+		}
+		if canRollBack && !entry.IsCurrent && slices.ContainsFunc(ranked, func(r Ranked) bool { return r.ReplicaSet == rs }) {
+			entry.Command = target.Kubectl("application", "rollback", s.App.Name, "--to-revision="+strconv.FormatInt(entry.Number, 10))
+		}
+		if entry.Number > 0 {
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
