@@ -88,7 +88,7 @@ lint: $(TOOLS)/golangci-lint ## Run the linters
 	@test/tools/check/verify/lint.sh $(CODE)
 
 .PHONY: verify
-verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-plugin vet lint verify-lint ## Run all static checks
+verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-workflows verify-plugin vet lint verify-lint ## Run all static checks
 
 .PHONY: help
 help: ## List the targets

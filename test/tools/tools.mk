@@ -17,6 +17,8 @@ $(TOOLS)/apicompat: $(tools-inputs) $(wildcard test/tools/pinned/apicompat/*.go)
 # The linter has its own module, so that its hundreds of dependencies do not affect the versions that the generators use.
 $(TOOLS)/golangci-lint: test/tools/pinned/lint/go.mod test/tools/pinned/lint/go.sum
 	$(call install-tool,test/tools/pinned/lint)
+$(TOOLS)/actionlint $(TOOLS)/govulncheck: $(TOOLS)/%: test/tools/pinned/%/go.mod test/tools/pinned/%/go.sum
+	$(call install-tool,test/tools/pinned/$*)
 
 # Tools of the root module. The binary is touched so that it is newer than its inputs even if Go had nothing to rebuild.
 build-tool = @$(GO) build -o $@ ./$(1) && touch $@

@@ -1,10 +1,15 @@
-# The static checks that `make verify` runs.
+# The static checks that `make verify` runs, and the vulnerability scan.
 
 ##@ Single checks
 
 .PHONY: vet
 vet: ## Vet the control plane's module, which is too large for the linter
 	@echo 'vet: test/tools/dev/controlplane'; $(GO) -C test/tools/dev/controlplane vet ./...
+
+# Not part of `make verify`: it needs the network, and its result changes without a commit.
+.PHONY: vulncheck
+vulncheck: $(TOOLS)/govulncheck ## Report known vulnerabilities that the operator, the plugin or the libraries can reach; needs the network
+	$(TOOLS)/govulncheck $(VULNCHECK_FLAGS) ./apis/... ./applyconfigs/... ./cmd/... ./controllers/...
 
 # Checks that `make generate` changes nothing.
 .PHONY: verify-generate
@@ -44,6 +49,11 @@ verify-api-surface: build
 .PHONY: verify-scripts
 verify-scripts:
 	@test/tools/check/verify/scripts.sh
+
+# Checks the GitHub workflows. shellcheck and pyflakes are off, so that the result does not depend on what is installed.
+.PHONY: verify-workflows
+verify-workflows: $(TOOLS)/actionlint
+	@echo 'actionlint: .github/workflows'; $(TOOLS)/actionlint -shellcheck= -pyflakes= $(wildcard .github/workflows/*.yaml .github/workflows/*.yml)
 
 # Checks that the plugin compiles for the systems that no test runs on. The binaries are never run, so they are not
 # optimized. They are kept so that Go does not link them again next time.

@@ -1,0 +1,41 @@
+name: Weekly
+on:
+  schedule:
+  - cron: 17 3 * * 1
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  make:
+    name: make ${{ matrix.arguments }}
+    runs-on: ubuntu-latest
+    # GitHub stops a job after six hours, so each long run has a job of its own.
+    timeout-minutes: 350
+    strategy:
+      fail-fast: false
+      matrix:
+        arguments:
+        - vulncheck
+        - test-matrix MINORS=1.34
+        - test-matrix MINORS=1.35
+        - test-matrix MINORS=1.36
+        - test-envtest SSA_SEEDS=50
+        - test-envtest SSA_LAG_SEEDS=50
+        - test-stories STORIES=plugin ROLLBACK_SEEDS=1-200
+        - test-stories STORIES=plugin DIFF_SEEDS=1-50
+        - test-conflicts
+        - test-oracle TEST_FLAGS=-timeout=5h
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        fetch-depth: 0 # versions come from tags
+        persist-credentials: false
+    - uses: actions/setup-go@v6
+      with:
+        go-version: 1.26.x
+        check-latest: true
+        cache-dependency-path: "**/go.sum"
+    # The tests time out before the job does, so that they print where they were.
+    - run: make $ARGUMENTS TEST_TIMEOUT=5h SUITE_FLAGS=--timeout=5h
+      env:
+        ARGUMENTS: ${{ matrix.arguments }}
