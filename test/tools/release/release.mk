@@ -24,6 +24,15 @@ release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and check
 	$(GO) run ./test/tools/release/artifacts --version=$(VERSION) --commit=$(COMMIT) --date=$(shell TZ=UTC git show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd 2>/dev/null) \
 		--image=$(IMAGE) --plugin=$(wildcard cmd/kubectl-application)
 
+.PHONY: image-push
+image-push: $(TOOLS)/image ## Push the operator's image as IMAGE:VERSION for PLATFORMS, without Docker
+	@$(TOOLS)/image $(image-flags) --platforms=$(PLATFORMS) push
+
+# The script reads its settings from the environment, so that it checks a tag's name before a shell interprets it.
+.PHONY: publish
+publish: ## Build release VERSION, push its image to REGISTRY/REPOSITORY, and attach dist to a GitHub release of REPOSITORY
+	@test/tools/release/publish.sh
+
 .PHONY: krew
 krew: ## Build the plugin for all platforms, and its krew manifest, into bin/krew; needs VERSION, URL and HOMEPAGE
 	@VERSION='$(VERSION)' COMMIT='$(COMMIT)' URL='$(URL)' HOMEPAGE='$(HOMEPAGE)' deploy/krew/package.sh

@@ -1,5 +1,5 @@
-// Command image builds the operator's image with Go alone. "archive" writes it to a file, and "deploy" pushes and installs it. The image
-// has no base, and the same sources and Go version always give the same digest.
+// Command image builds the operator's image with Go alone. "archive" writes it to a file, "push" pushes it, and "deploy" also
+// installs it. The image has no base, and the same sources and Go version always give the same digest.
 package main
 
 import (
@@ -41,7 +41,7 @@ func main() {
 	flag.StringVar(&o.commit, "commit", "unknown", "commit that the operator reports")
 	flag.StringVar(&o.architecture, "architecture", runtime.GOARCH, "archive: architecture of the nodes")
 	flag.StringVar(&o.output, "output", "bin/application-operator.tar", "archive: file to write")
-	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "deploy: platforms to push")
+	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "push, deploy: platforms to push")
 	flag.StringVar(&o.kubeconfig, "kubeconfig", "", "deploy: kubeconfig of the cluster")
 	flag.StringVar(&o.overlay, "overlay", "deploy/default", "deploy: kustomization to install")
 	flag.DurationVar(&o.timeout, "timeout", 5*time.Minute, "deploy: how long to wait for the rollout")
@@ -63,10 +63,16 @@ func (o *options) run(ctx context.Context, command string) error {
 	switch command {
 	case "archive":
 		return o.archive(ctx, tag)
+	case "push":
+		if err := checkRepository(tag); err != nil {
+			return err
+		}
+		_, err := o.push(ctx, tag)
+		return err
 	case "deploy":
 		return o.deploy(ctx, tag)
 	default:
-		return errors.New("usage: image [FLAGS] archive|deploy")
+		return errors.New("usage: image [FLAGS] archive|push|deploy")
 	}
 }
 
@@ -82,28 +88,44 @@ func (o *options) archive(ctx context.Context, tag name.Tag) error {
 	return nil
 }
 
-// deploy checks the cluster and the manifests before the build, which takes minutes.
-func (o *options) deploy(ctx context.Context, tag name.Tag) error {
+func checkRepository(tag name.Tag) error {
 	if tag.Context().Name() == placeholder {
 		return errors.New("name a repository that you may push to, as in IMAGE=registry.example/application-operator")
+	}
+	return nil
+}
+
+// push builds and pushes the image for all platforms, and returns its name with the digest.
+func (o *options) push(ctx context.Context, tag name.Tag) (string, error) {
+	index, err := o.buildAll(ctx)
+	if err != nil {
+		return "", err
+	}
+	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
+		return "", fmt.Errorf("pushing %s, with the credentials in Docker's config.json: %w", tag, err)
+	}
+	digest, err := index.Digest()
+	if err != nil {
+		return "", err
+	}
+	pinned := tag.Name() + "@" + digest.String()
+	fmt.Fprintln(o.out, "Pushed", pinned)
+	return pinned, nil
+}
+
+// deploy checks the cluster and the manifests before the build, which takes minutes.
+func (o *options) deploy(ctx context.Context, tag name.Tag) error {
+	if err := checkRepository(tag); err != nil {
+		return err
 	}
 	target, err := newInstallation(o.kubeconfig, o.overlay)
 	if err != nil {
 		return err
 	}
-	index, err := o.buildAll(ctx)
-	if err != nil {
-		return err
-	}
-	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
-		return fmt.Errorf("pushing %s, with the credentials in Docker's config.json: %w", tag, err)
-	}
-	digest, err := index.Digest()
-	if err != nil {
-		return err
-	}
 	// With the digest, new code rolls out even under the same tag.
-	pinned := tag.Name() + "@" + digest.String()
-	fmt.Fprintln(o.out, "Pushed", pinned)
+	pinned, err := o.push(ctx, tag)
+	if err != nil {
+		return err
+	}
 	return target.install(ctx, pinned, o.timeout, o.out)
 }
