@@ -111,6 +111,10 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 	}
 	s.observe(c, result.Object)
 	c.result.Conflicts = result.Conflicts
+	if class := outcome.Classify(err); c.mem.unanswered.cached != c.cached && !apierrors.IsConflict(err) &&
+		(class == outcome.FailureTransient || class == outcome.FailureServer) {
+		c.mem.unanswered = unansweredWrite{cached: c.cached, spec: s.want.key()}
+	}
 	if c.live == nil && apierrors.IsConflict(err) { // the object exists, but the caches are stale
 		c.mem.exists, c.mem.confirmed = true, 0
 	}

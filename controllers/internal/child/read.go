@@ -83,6 +83,12 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 		}
 		return s.readUncached(ctx, c)
 	case err == nil:
+		// For the same spec, the repeated write reveals a stale version. Another spec may match that version and cause no write.
+		if c.cached = live.GetResourceVersion(); c.cached != c.mem.unanswered.cached {
+			c.mem.unanswered = unansweredWrite{}
+		} else if c.mem.unanswered.spec != s.want.key() {
+			return s.readAfterUnansweredWrite(ctx, c)
+		}
 		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) &&
 			c.mem.retry.Repeats(s.stateOf(live, failure)) {
 			return s.readUncached(ctx, c) // a write has shown that this version is stale
@@ -96,6 +102,15 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	default:
 		return nil, nil
 	}
+}
+
+// readAfterUnansweredWrite reads a child from the API server, and trusts the cache again if the write was not stored.
+func (s *Set) readAfterUnansweredWrite(ctx context.Context, c *child) (client.Object, error) {
+	live, err := s.readUncached(ctx, c)
+	if err == nil && live != nil && live.GetResourceVersion() == c.cached {
+		c.mem.unanswered = unansweredWrite{}
+	}
+	return live, err
 }
 
 func (s *Set) readUncached(ctx context.Context, c *child) (client.Object, error) {

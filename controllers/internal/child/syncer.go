@@ -60,6 +60,8 @@ type child struct {
 	mem *childMemory
 	// live is the object with the child's name, even if the Application does not control it. It is nil if none exists.
 	live client.Object
+	// cached is the resourceVersion of the object in the cache, or empty.
+	cached string
 	// plan is nil if the spec does not ask for the child.
 	plan   *ssa.Plan
 	result *outcome.Result
@@ -116,6 +118,8 @@ type childMemory struct {
 	confirmed int64
 	// exists is set if the object existed when it was last read or written.
 	exists bool
+	// unanswered is set after a write that may have been stored although it failed, until the cache has another version.
+	unanswered unansweredWrite
 	// mutations are the fields that admission changed in the last apply, with the desired and the live value. They are nil until that is
 	// known. mutatedSpec is the short digest of the spec of that apply.
 	mutations   map[string]string
@@ -130,6 +134,10 @@ type childMemory struct {
 	// reorders counts how often the order of a list was restored for the current spec.
 	reorders int
 }
+
+// unansweredWrite records the resourceVersion that the cache had at a write, and the key of the spec that was written. The
+// client's reads wait only for the writes that got a response.
+type unansweredWrite struct{ cached, spec string }
 
 // setSpec drops the state that belongs to an earlier spec. A new replica count alone keeps the counters, because an autoscaler may change it
 // all the time.

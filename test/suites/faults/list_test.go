@@ -47,7 +47,11 @@ var _ = Describe("The operator applies the edits that it missed once its lists a
 var _ = Describe("When the API server returns stale lists, the operator", func() {
 	It("applies every edit, even if the stale children already match the new spec", func(ctx SpecContext) {
 		listOld(ctx, "deployments", "services")
+		// The client cannot wait for the cache to show a write whose response it has not received.
+		lost := proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Resource: "services", Namespace: namespace, ExcludeDryRuns: true},
+			faultproxy.InTurn(faultproxy.CutAfter()))
 		givenSynced(ctx, numbered(applicationCount), newPort)
+		Expect(lost.Hits()).NotTo(BeZero())
 		givenSynced(ctx, numbered(applicationCount), exposed) // the spec that the stale children match
 		proxy.Clear()
 		catchUp(ctx) // later specs need the operator's watches to work
