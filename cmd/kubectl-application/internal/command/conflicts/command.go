@@ -50,9 +50,9 @@ limit.
 With --filename or --kustomize, it predicts the next apply of any objects by the tool in --field-manager, and needs no
 operator. It lists each field for which the apply fails, another manager's value is overwritten, a removed field stays,
 or the replica count is reset. Other managers' fields that the manifests lack are notes. For an Application, it also lists
-the conflicts that the operator would then meet on the children, which needs the same permissions as diff. The last
-line says how many objects the API server has checked, and how many are estimated, and why. Hooks are skipped, and the
-values of Secrets are hidden. Nothing is changed.
+the conflicts that the operator would then meet on the children. Without the permissions that diff needs, that list is an
+estimate. The last line says how many objects the API server has checked, and how many are estimated, and why. Hooks are
+skipped, and the values of Secrets are hidden. Nothing is changed.
 
 The command does not read the tool's configuration. Name the fields that Argo CD or Flux ignores with --ignore-field.
 They are reported as ignored, and do not change the exit code. A field for which the apply fails is never ignored.
