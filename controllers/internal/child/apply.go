@@ -111,9 +111,9 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 	}
 	s.observe(c, result.Object)
 	c.result.Conflicts = result.Conflicts
-	if class := outcome.Classify(err); c.mem.unanswered.cached != c.cached && !apierrors.IsConflict(err) &&
+	if class := outcome.Classify(err); c.mem.suspect.version != c.cached && !apierrors.IsConflict(err) &&
 		(class == outcome.FailureTransient || class == outcome.FailureServer) {
-		c.mem.unanswered = unansweredWrite{cached: c.cached, spec: s.want.key()}
+		c.mem.suspect = suspectVersion{version: c.cached, usableFor: s.want.key()}
 	}
 	if c.live == nil && apierrors.IsConflict(err) { // the object exists, but the caches are stale
 		c.mem.exists, c.mem.confirmed = true, 0
@@ -156,6 +156,9 @@ func (s *Set) finish(ctx context.Context, c *child) {
 	if c.result.Err != nil {
 		state = s.stateOf(c.live, c.result.Err)
 		s.explainFailure(c)
+		if apierrors.IsConflict(c.result.Err) && outcome.IsLostRace(c.result.Err) {
+			c.mem.suspect = suspectVersion{version: c.cached}
+		}
 	} else {
 		s.scheduleRecheck(c)
 		s.detectDrift(c)

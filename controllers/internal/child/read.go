@@ -83,15 +83,10 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 		}
 		return s.readUncached(ctx, c)
 	case err == nil:
-		// For the same spec, the repeated write reveals a stale version. Another spec may match that version and cause no write.
-		if c.cached = live.GetResourceVersion(); c.cached != c.mem.unanswered.cached {
-			c.mem.unanswered = unansweredWrite{}
-		} else if c.mem.unanswered.spec != s.want.key() {
-			return s.readAfterUnansweredWrite(ctx, c)
-		}
-		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) &&
-			c.mem.retry.Repeats(s.stateOf(live, failure)) {
-			return s.readUncached(ctx, c) // a write has shown that this version is stale
+		if c.cached = live.GetResourceVersion(); c.cached != c.mem.suspect.version {
+			c.mem.suspect = suspectVersion{}
+		} else if c.mem.suspect.usableFor != s.want.key() {
+			return s.readDespiteCache(ctx, c)
 		}
 		live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)
 		return live, nil
@@ -104,11 +99,12 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	}
 }
 
-// readAfterUnansweredWrite reads a child from the API server, and trusts the cache again if the write was not stored.
-func (s *Set) readAfterUnansweredWrite(ctx context.Context, c *child) (client.Object, error) {
+// readDespiteCache reads a child whose cached version is suspect from the API server. If that version proves to be current, it is
+// trusted again.
+func (s *Set) readDespiteCache(ctx context.Context, c *child) (client.Object, error) {
 	live, err := s.readUncached(ctx, c)
 	if err == nil && live != nil && live.GetResourceVersion() == c.cached {
-		c.mem.unanswered = unansweredWrite{}
+		c.mem.suspect = suspectVersion{}
 	}
 	return live, err
 }

@@ -118,8 +118,8 @@ type childMemory struct {
 	confirmed int64
 	// exists is set if the object existed when it was last read or written.
 	exists bool
-	// unanswered is set after a write that may have been stored although it failed, until the cache has another version.
-	unanswered unansweredWrite
+	// suspect is set while the cache has a version that may be stale. It outlasts retry, which a reconcile without an error resets.
+	suspect suspectVersion
 	// mutations are the fields that admission changed in the last apply, with the desired and the live value. They are nil until that is
 	// known. mutatedSpec is the short digest of the spec of that apply.
 	mutations   map[string]string
@@ -135,9 +135,14 @@ type childMemory struct {
 	reorders int
 }
 
-// unansweredWrite records the resourceVersion that the cache had at a write, and the key of the spec that was written. The
-// client's reads wait only for the writes that got a response.
-type unansweredWrite struct{ cached, spec string }
+// suspectVersion is the resourceVersion that the cache had when a request lost its optimistic lock, or when a write got no response and
+// may have been stored. The client's reads wait only for the writes that have succeeded.
+type suspectVersion struct {
+	version string
+	// usableFor is the key of the spec whose write got no response, or empty. For that spec, the repeated write reveals a stale
+	// version. Another spec may match that version and cause no write.
+	usableFor string
+}
 
 // setSpec drops the state that belongs to an earlier spec. A new replica count alone keeps the counters, because an autoscaler may change it
 // all the time.

@@ -57,6 +57,21 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 		catchUp(ctx) // later specs need the operator's watches to work
 	})
 
+	It("applies an edit of both children, although a failed request reveals only one stale child at a time", func(ctx SpecContext) {
+		listOld(ctx, "deployments", "services")
+		// After three failures, the Service no longer waits for the Deployment. Its write is stored without a response.
+		for _, name := range numbered(applicationCount) {
+			applies := faultproxy.Match{Verbs: []string{"apply"}, Namespace: namespace, Name: named(name), ExcludeDryRuns: true}
+			applies.Resource = "deployments"
+			proxy.Add(applies, faultproxy.InTurn(slices.Repeat([]faultproxy.Fault{faultproxy.CutBefore()}, 3)...))
+			applies.Resource = "services"
+			proxy.Add(applies, faultproxy.InTurn(faultproxy.CutAfter()))
+		}
+		givenSynced(ctx, numbered(applicationCount), newPort)
+		proxy.Clear()
+		catchUp(ctx)
+	})
+
 	It("applies edits late, but reverts none, if the listed Applications are stale", func(ctx SpecContext) {
 		edited := listOld(ctx, v1alpha1.Resource)
 		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(holdPeriod).Should(BeEmpty())
