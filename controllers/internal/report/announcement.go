@@ -56,13 +56,17 @@ func (a *announcement) hasNewSync(was *announcement) bool {
 	return a.synced.needsEvent(was.synced) || !slices.Equal(was.conflicts, a.conflicts)
 }
 
-// announce records the new announcement, and returns the previous and the new one. After a restart, the previous one is
-// taken from the live status.
-func (m *Memory) announce(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) (was, is *announcement) {
-	was, is = m.announced, newAnnouncement(reported)
-	if was == nil {
-		was = newAnnouncement(&app.Status)
+// lastAnnounced returns the last announcement. The first call takes it from the live status, as after a restart.
+func (m *Memory) lastAnnounced(app *v1alpha1.Application) *announcement {
+	if m.announced == nil {
+		m.announced = newAnnouncement(&app.Status)
 	}
+	return m.announced
+}
+
+// announce records the new announcement, and returns the previous and the new one.
+func (m *Memory) announce(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) (was, is *announcement) {
+	was, is = m.lastAnnounced(app), newAnnouncement(reported)
 	if is.ready == v1alpha1.ReasonProgressing {
 		is.rolledOut = was.rolledOut // a scale-up or a pod restart is not a new rollout
 	}

@@ -51,6 +51,7 @@ type Memory struct {
 func (r *Reporter) Report(
 	ctx context.Context, app *v1alpha1.Application, mem *Memory, derived *v1alpha1.ApplicationStatus, children ...*outcome.Result,
 ) error {
+	mem.lastAnnounced(app) // an apply without a response may be stored, and its status would then pass for announced
 	reported, err := r.applyStatus(ctx, app, mem, derived)
 	if err != nil {
 		return err

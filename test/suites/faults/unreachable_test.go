@@ -16,7 +16,7 @@ import (
 
 var _ = Describe("When every request for a child loses its connection, the operator", func() {
 	DescribeTable("reports the failure once, without network addresses, and recovers",
-		func(ctx SpecContext, before string, fault faultproxy.Fault) {
+		func(ctx SpecContext, before string, fault, statusFault faultproxy.Fault) {
 			names := numbered(5)
 			if before != "" {
 				givenSynced(ctx, names, before)
@@ -24,6 +24,7 @@ var _ = Describe("When every request for a child loses its connection, the opera
 			for _, resource := range []string{"deployments", "services"} {
 				proxy.Add(faultproxy.Match{Verbs: []string{"get", "apply", "patch", "delete"}, Resource: resource, Namespace: namespace}, fault)
 			}
+			proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Resource: "applications/status", Namespace: namespace}, statusFault)
 			mark := now()
 			applyAll(ctx, names, newImage)
 			Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonApplyFailed))
@@ -46,9 +47,9 @@ var _ = Describe("When every request for a child loses its connection, the opera
 			proxy.Clear()
 			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
-		Entry("if the children must be created", "", faultproxy.CutBefore()),
-		Entry("if the children must be updated", exposed, faultproxy.CutBefore()),
-		Entry("if the requests hang before they fail", exposed, faultproxy.Hang(500*time.Millisecond)),
+		Entry("if the children must be created, and the responses to status writes are lost too", "", faultproxy.CutBefore(), faultproxy.CutAfter()),
+		Entry("if the children must be updated", exposed, faultproxy.CutBefore(), faultproxy.Pass()),
+		Entry("if the requests hang before they fail", exposed, faultproxy.Hang(500*time.Millisecond), faultproxy.Pass()),
 	)
 })
 
