@@ -31,7 +31,7 @@ var (
 	// namespace is created anew for each spec, and auditStart is the audit log's position at the start of the spec.
 	namespace  string
 	auditStart cluster.Mark
-	// raceDetectorLost is true if a crash spec has left an operator without the race detector, which other specs need.
+	// raceDetectorLost is true if a crash spec has left an operator without the race detector, which all other specs need.
 	raceDetectorLost bool
 )
 
@@ -51,17 +51,13 @@ var operatorFlags = []string{
 // long reports whether FAULTS=all selects the long form of the suite.
 func long() bool { return os.Getenv("FAULTS") == "all" }
 
-// shipped reports whether this process runs the operator without the race detector, as it is shipped. The detector
-// slows the operator down, so in the short form only the first process uses it.
-func shipped() bool { return !long() && GinkgoParallelProcess() != 1 }
-
 func TestFaults(t *testing.T) { suite.Run(t, "Faults") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyPollingInterval(100 * time.Millisecond)
 
-	env = suite.Start(ctx, harness.Options{Shipped: shipped()})
+	env = suite.Start(ctx, harness.Options{})
 	var err error
 	proxy, err = faultproxy.Start(env.ConfigFor(harness.OperatorUser))
 	Expect(err).NotTo(HaveOccurred())
@@ -74,11 +70,12 @@ var _ = BeforeEach(func(ctx SpecContext) {
 	crashing := slices.Contains(CurrentSpecReport().Labels(), crashes)
 	if raceDetectorLost && !crashing || env.OperatorPid() == 0 { // a failed spec may have left no operator running
 		Expect(env.StopOperator()).To(Succeed())
-		Expect(env.UseReleaseBuild(ctx, shipped())).To(Succeed())
+		Expect(env.UseReleaseBuild(ctx, false)).To(Succeed())
 		start(ctx, operatorFlags...)
-		raceDetectorLost = false
 	}
-	raceDetectorLost = raceDetectorLost || crashing && !shipped()
+	if raceDetectorLost = crashing; !crashing {
+		Expect(env.CheckRaceDetector(ctx)).To(Succeed())
+	}
 	namespace = createNamespace(ctx)
 	auditStart = now()
 })

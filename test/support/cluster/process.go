@@ -88,6 +88,9 @@ func startProcess(g *guard, logs string, o ProcessOptions) (*Process, error) {
 // Pid returns the process's id.
 func (p *Process) Pid() int { return p.cmd.Process.Pid }
 
+// Path returns the path of the program.
+func (p *Process) Path() string { return p.cmd.Path }
+
 // Log returns the path of the file that receives the process's output.
 func (p *Process) Log() string { return p.log }
 

@@ -2,10 +2,14 @@ package harness
 
 import (
 	"context"
+	"debug/buildinfo"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
+	"slices"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -26,6 +30,22 @@ func buildOperator(ctx context.Context, root string, shipped bool) (string, erro
 	default:
 		return build(ctx, root, name, name, nil, "-ldflags=-s -w")
 	}
+}
+
+// CheckRaceDetector returns an error if the running operator was built without the race detector, although this machine
+// has the C compiler that the detector needs.
+func (e *Environment) CheckRaceDetector(ctx context.Context) error {
+	if e.operator == nil {
+		return errors.New("the operator is not running")
+	}
+	info, err := buildinfo.ReadFile(e.operator.Path())
+	if err != nil {
+		return err
+	}
+	if !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) && hasCompiler(ctx, "") {
+		return fmt.Errorf("the running operator, %s, was built without the race detector", e.operator.Path())
+	}
+	return nil
 }
 
 // PluginVersion is the version that the plugin built by BuildPlugin reports.
