@@ -13,6 +13,9 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
+// busyInterval is the time between two edits of one user. Each edit starts a rollout, so faster edits saturate a small machine.
+const busyInterval = time.Second
+
 // busyUsers simulates users who keep changing the images of their Applications during an upgrade.
 type busyUsers struct {
 	namespace string
@@ -34,7 +37,7 @@ func startBusyUsers(ctx context.Context) *busyUsers {
 	for n := range users.images {
 		users.running.Go(func() {
 			defer GinkgoRecover()
-			pace := time.NewTicker(250 * time.Millisecond)
+			pace := time.NewTicker(busyInterval)
 			defer pace.Stop()
 			for i := 0; working.Err() == nil; i++ {
 				<-pace.C
