@@ -13,12 +13,6 @@ import (
 // auditStart is the position in the audit log at which the running spec started.
 var auditStart cluster.Mark
 
-var _ = BeforeEach(func() {
-	var err error
-	auditStart, err = env.Audit().Mark()
-	Expect(err).NotTo(HaveOccurred())
-})
-
 // After every spec, the audit log must show that the plugin never forced a write, changed only the managedFields of
 // children and only the spec or managedFields of Applications, and made each patch conditional on the resourceVersion
 // that it had read. The exception is an import, which creates an Application and sets the consent and keep annotations

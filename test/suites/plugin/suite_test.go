@@ -4,6 +4,7 @@ package plugin
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -16,16 +17,19 @@ import (
 )
 
 var (
-	// env is the control plane and operator that all specs of this process share.
+	// env is the control plane and operator that the specs of this process share.
 	env *harness.Environment
+	// hasControllers is true if env runs Kubernetes' controllers.
+	hasControllers bool
 	// pluginPath is the path of the built plugin.
 	pluginPath string
 	// namespace is created anew for each spec.
 	namespace string
 )
 
-// withControllers marks specs that need the Deployment controller or the garbage collector. Only the suite's first
-// process runs controllers, and Ginkgo runs Serial specs in that process.
+// withControllers marks specs that need the Deployment controller or the garbage collector. Ginkgo runs Serial specs last,
+// in the first process. The controllers start only then, because rolling out the Deployments of the other specs would
+// cost more CPU than those specs do.
 const withControllers = Serial
 
 func TestPlugin(t *testing.T) { suite.Run(t, "Plugin") }
@@ -41,19 +45,41 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	path := os.Getenv("PATH")
 	Expect(os.Setenv("PATH", folder+string(os.PathListSeparator)+path)).To(Succeed())
 	DeferCleanup(os.Setenv, "PATH", path)
-
-	env = suite.Start(ctx, harness.Options{
-		Controllers:   GinkgoParallelProcess() == 1,
-		Shipped:       true,
-		APIServerArgs: []string{suite.EnforceOwnerReferences},
-	})
-	suite.StartOperator(ctx, env)
 })
+
+var _ = AfterSuite(stopEnvironment)
 
 var _ = BeforeEach(func(ctx SpecContext) {
-	namespace = suite.CreateNamespace(ctx, env)
+	if needed := CurrentSpecReport().IsSerial; env == nil || needed && !hasControllers {
+		stopEnvironment()
+		startEnvironment(ctx, needed)
+	}
+	auditStart, namespace = suite.Mark(env), suite.CreateNamespace(ctx, env)
 	DeferCleanup(removeEverything)
 })
+
+// startEnvironment starts a control plane and the operator. They outlive the running spec, which rules out suite.Start.
+func startEnvironment(ctx context.Context, controllers bool) {
+	GinkgoHelper()
+	var err error
+	env, err = harness.Start(ctx, harness.Options{
+		Controllers:   controllers,
+		Shipped:       true,
+		APIServerArgs: []string{suite.EnforceOwnerReferences},
+		Output:        GinkgoWriter,
+	})
+	Expect(err).NotTo(HaveOccurred())
+	hasControllers = controllers
+	Expect(env.StartOperator(ctx)).To(Succeed())
+}
+
+// stopEnvironment stops the operator, which must shut down gracefully, and the control plane.
+func stopEnvironment() {
+	if stopped := env; stopped != nil {
+		env = nil
+		Expect(errors.Join(stopped.StopOperator(), stopped.Stop())).To(Succeed())
+	}
+}
 
 // removeEverything deletes the workloads of the running spec.
 func removeEverything(ctx context.Context) { suite.DeleteWorkloads(ctx, env, namespace) }
