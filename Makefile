@@ -49,7 +49,7 @@ clean: ## Remove all build output; stop a running cluster first
 ##@ Test
 
 .PHONY: test
-test: $(ASSETS) $(TOOLS)/ginkgo ## Run all tests: unit tests, the suites, and the tests of the tools
+test: $(ASSETS) $(TOOLS)/ginkgo test-build ## Run all tests: unit tests, the suites, and the tests of the tools
 	@$(MAKE) --jobs=4 --keep-going UNIT= test-unit test-programs test-stories
 
 .PHONY: test-unit

@@ -27,6 +27,14 @@ export TEST_RUN := $(or $(TEST_RUN),$(shell date +%s))
 # Fewer garbage collections trade memory for CPU time in every process that these targets start.
 test test-unit test-stories test-programs test-example test-envtest test-mutation fuzz: export GOGC ?= 400
 
+# Go processes that run at the same time each compile whatever the build cache lacks. So before its parallel jobs, `make test`
+# compiles the code that they share: `go list -export` compiles without linking. The operator is built with the flags and at
+# the path of test/support/harness, which then finds it up to date.
+.PHONY: test-build
+test-build: | $(ASSETS) $(TOOLS)/ginkgo
+	@$(GO) list -export ./cmd/... ./test/support/... >/dev/null
+	$(strip $(call with-c,$(RACE)) $(GO) build -ldflags='-s -w' $(RACE) -o $(BIN)/test/application-operator ./cmd/application-operator)
+
 # Unit tests
 
 # -short skips the unit tests that need an API server. `make test` clears this variable.
@@ -51,7 +59,7 @@ endef
 
 # A suite is a directory in test/suites that has a suite_test.go. Its specs mostly wait, so they run in several
 # processes, each with its own control plane. With --jobs, suites run in parallel too, and the longest start first.
-LONGEST := integration faults plugin install production
+LONGEST := plugin integration faults upgrade install
 SUITES := $(LONGEST) $(filter-out $(LONGEST),$(patsubst test/suites/%/suite_test.go,%,$(wildcard test/suites/*/suite_test.go)))
 STORIES ?= $(SUITES)
 
