@@ -111,10 +111,7 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 	}
 	s.observe(c, result.Object)
 	c.result.Conflicts = result.Conflicts
-	if class := outcome.Classify(err); c.mem.suspect.version != c.cached && !apierrors.IsConflict(err) &&
-		(class == outcome.FailureTransient || class == outcome.FailureServer) {
-		c.mem.suspect = suspectVersion{version: c.cached, usableFor: s.want.key()}
-	}
+	s.suspectIfUnanswered(c, err)
 	if c.live == nil && apierrors.IsConflict(err) { // the object exists, but the caches are stale
 		c.mem.exists, c.mem.confirmed = true, 0
 	}

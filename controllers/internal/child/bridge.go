@@ -59,6 +59,7 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 		return err
 	}
 	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
+	s.suspectIfUnanswered(c, err)
 	if s.observe(c, result.Object); err == nil && interim == final {
 		c.mem.final = nil
 	}

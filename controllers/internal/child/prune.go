@@ -35,6 +35,7 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		options = append(options, client.DisableReadYourWritesConsistency) // the cache does not have the object, and never sees its deletion
 	}
 	if err := s.Applier.Delete(ctx, s.app, c.live, options...); err != nil {
+		s.suspectIfUnanswered(c, err)
 		return err // retry even after a 404, until the cache confirms the deletion
 	}
 	c.result.Outcome, c.result.Live = outcome.Deleted, nil

@@ -99,6 +99,16 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	}
 }
 
+// suspectIfUnanswered marks the cached version of a child as suspect if a failed write may have been stored nevertheless.
+func (s *Set) suspectIfUnanswered(c *child, err error) {
+	if err == nil || apierrors.IsConflict(err) || c.mem.suspect.version == c.cached {
+		return
+	}
+	if class := outcome.Classify(err); class == outcome.FailureTransient || class == outcome.FailureServer {
+		c.mem.suspect = suspectVersion{version: c.cached, usableFor: s.want.key()}
+	}
+}
+
 // readDespiteCache reads a child whose cached version is suspect from the API server. If that version proves to be current, it is
 // trusted again.
 func (s *Set) readDespiteCache(ctx context.Context, c *child) (client.Object, error) {

@@ -78,6 +78,7 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 		}
 		result, err := s.Applier.Execute(ctx, plan, ssa.Options{})
 		if s.observe(c, result.Object); err != nil {
+			s.suspectIfUnanswered(c, err)
 			return true, err
 		}
 		c.mem.pinned, c.mem.pinnedTo = s.Clock.Now(), replicas

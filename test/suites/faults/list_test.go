@@ -72,6 +72,16 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 		catchUp(ctx)
 	})
 
+	It("creates a child again whose deletion got no response, although the stale child matches the new spec", func(ctx SpecContext) {
+		listOld(ctx, "services")
+		proxy.Add(faultproxy.Match{Verbs: []string{"delete"}, Resource: "services", Namespace: namespace}, faultproxy.CutAfter())
+		applyAll(ctx, numbered(applicationCount), internal)
+		Eventually(ctx, func(ctx context.Context) int { return len(must(takeSnapshot(ctx)).services) }).Should(BeZero())
+		givenSynced(ctx, numbered(applicationCount), exposed)
+		proxy.Clear()
+		catchUp(ctx)
+	})
+
 	It("applies edits late, but reverts none, if the listed Applications are stale", func(ctx SpecContext) {
 		edited := listOld(ctx, v1alpha1.Resource)
 		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(holdPeriod).Should(BeEmpty())
