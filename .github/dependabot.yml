@@ -33,6 +33,12 @@ updates:
     update-types: ["version-update:semver-major", "version-update:semver-minor"]
   - dependency-name: sigs.k8s.io/controller-tools
     update-types: ["version-update:semver-major", "version-update:semver-minor"]
+  - dependency-name: helm.sh/helm/*
+    update-types: ["version-update:semver-major", "version-update:semver-minor"]
+  - dependency-name: github.com/fluxcd/*
+    update-types: ["version-update:semver-major", "version-update:semver-minor"]
+  - dependency-name: sigs.k8s.io/kwok
+    update-types: ["version-update:semver-major", "version-update:semver-minor"]
   - dependency-name: k8s.io/kube-openapi # has no releases
 # The modules in CHECKERS. Each tool keeps the dependencies that it was released with.
 - package-ecosystem: gomod
