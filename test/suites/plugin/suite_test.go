@@ -28,8 +28,7 @@ var (
 )
 
 // withControllers marks specs that need the Deployment controller or the garbage collector. Ginkgo runs Serial specs last,
-// in the first process. The controllers start only then, because rolling out the Deployments of the other specs would
-// cost more CPU than those specs do.
+// in the first process. The controllers start only then, so that they do not roll out the Deployments of the other specs.
 const withControllers = Serial
 
 func TestPlugin(t *testing.T) { suite.Run(t, "Plugin") }
