@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/status"
 )
@@ -26,9 +27,10 @@ func (m *Memory) UntilProgress(now time.Time) time.Duration {
 }
 
 // postponeProgress returns a *pace.ThrottledError if a status differs from the stored one only in its progress, and the last
-// write is too recent. The error schedules the reconcile that writes the latest counts.
-func (m *Memory) postponeProgress(stored, derived *v1alpha1.ApplicationStatus, now time.Time) error {
-	if wait := m.UntilProgress(now); wait > 0 && status.DiffersOnlyInProgress(stored, derived) {
+// write is too recent. The error schedules the reconcile that writes the latest counts. A write that restores the operator's
+// ownership of the status is not postponed.
+func (m *Memory) postponeProgress(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, now time.Time) error {
+	if wait := m.UntilProgress(now); wait > 0 && record.HasAppliedStatus(app) && status.DiffersOnlyInProgress(&app.Status, derived) {
 		return &pace.ThrottledError{Wait: wait}
 	}
 	return nil

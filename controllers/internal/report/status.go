@@ -48,7 +48,7 @@ func (r *Reporter) applyStatus(
 			r.logElided(ctx)
 			return compared, nil
 		}
-		if err := mem.postponeProgress(&app.Status, compared, now); err != nil {
+		if err := mem.postponeProgress(app, compared, now); err != nil {
 			return nil, err
 		}
 	}
@@ -63,7 +63,7 @@ func (r *Reporter) applyStatus(
 		}
 		return reported, err
 	}
-	if err := mem.postponeProgress(&app.Status, reported, now); err != nil {
+	if err := mem.postponeProgress(app, reported, now); err != nil {
 		return nil, err
 	}
 	if err := mem.Budget.Spend(priorityOf(&app.Status, reported), now); err != nil {
