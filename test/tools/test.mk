@@ -64,11 +64,12 @@ SUITES := $(LONGEST) $(filter-out $(LONGEST),$(patsubst test/suites/%/suite_test
 STORIES ?= $(SUITES)
 
 # The binary is written beside its sources, so that Go does not link it again next time. The race detector is enabled
-# in the operator that a suite starts, not in the suite itself.
+# in the operator that a suite starts, not in the suite itself. If STORIES names one suite, a focus that selects no spec
+# fails; among several suites, it may rightly select none in some.
 .PHONY: $(SUITES:%=story-%)
 $(SUITES:%=story-%): story-%: $(ASSETS) $(TOOLS)/ginkgo
 	$(GO) test -c $(BUILD_TESTS) -o test/suites/$*/ ./test/suites/$*
-	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(SUITE_FLAGS) test/suites/$*/$*.test
+	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(if $(word 2,$(STORIES)),,--fail-on-empty) $(SUITE_FLAGS) test/suites/$*/$*.test
 
 # test-programs tests the rest of test/. Go caches the results of the root module's packages until a file that they read
 # changes, including the control plane. The separate modules are linked like the suites, and always run.
