@@ -44,8 +44,10 @@ const (
 
 // operatorFlags shorten the back-off, so that retries come quickly, and the timeout, so that a hanging request blocks
 // its worker only briefly. With one worker per Application, all Applications get their faults at the same time.
+// The timeout must cover all of those reconciles together, with the race detector and on a busy machine. Otherwise each
+// one times out before it writes, and so does each retry.
 var operatorFlags = []string{
-	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=5s", fmt.Sprint("--max-concurrent-reconciles=", applicationCount),
+	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=15s", fmt.Sprint("--max-concurrent-reconciles=", applicationCount),
 }
 
 // long reports whether FAULTS=all selects the long form of the suite.
