@@ -99,7 +99,10 @@ func converge(ctx context.Context, k requestKind, subjects []subject) {
 			return !slices.Contains(healthy, name)
 		}), err
 	}).Should(BeEmpty(), "Applications without a fault must settle")
-	Consistently(func() []string { return excessiveHits(faults, max(1, k.children)*maxAttempts(begun)) }).WithTimeout(holdPeriod).Should(BeEmpty(), "the number of retries must be bounded")
+	Consistently(func() []string {
+		requested := int(time.Since(begun) / time.Second) // a 429 asks for a retry after a second, which client-go sends itself
+		return excessiveHits(faults, max(1, k.children)*(maxAttempts(begun)+requested))
+	}).WithTimeout(holdPeriod).Should(BeEmpty(), "the number of retries must be bounded")
 
 	By("letting all requests pass")
 	proxy.Clear()
