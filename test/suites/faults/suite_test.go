@@ -42,12 +42,11 @@ const (
 	holdPeriod = 2 * time.Second
 )
 
-// operatorFlags shorten the back-off, so that retries come quickly, and the timeout, so that a hanging request blocks
-// its worker only briefly. With one worker per Application, all Applications get their faults at the same time.
-// The timeout must cover all of those reconciles together, with the race detector and on a busy machine. Otherwise each
-// one times out before it writes, and so does each retry.
+// operatorFlags shorten the back-off, so that retries come quickly. A slow namespace gets half of the slots, so with two
+// for each Application, all Applications get their faults at the same time. The timeout must cover all of their reconciles
+// together, with the race detector and on a busy machine. Otherwise each one times out before it writes, and so does each retry.
 var operatorFlags = []string{
-	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=15s", fmt.Sprint("--max-concurrent-reconciles=", applicationCount),
+	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=30s", fmt.Sprint("--max-concurrent-reconciles=", 2*applicationCount),
 }
 
 // long reports whether FAULTS=all selects the long form of the suite.
