@@ -59,9 +59,11 @@ var _ = Describe("Other controllers that endlessly revert the operator's writes"
 				running.Go(func() error { return c.Run(fighting, arena, name, pause) })
 			}
 		}
+		timeout := time.Duration(each) * 3 * time.Minute // all Applications share two slots, so more of them use up their budgets later
 		for _, c := range contests.All {
 			for _, name := range names[c.Name] {
-				Eventually(ctx, func(ctx context.Context) string { return reasonOf(application(ctx, name)) }).Should(Equal(c.SyncedReason), "%s: %s", c.Name, name)
+				Eventually(ctx, func(ctx context.Context) string { return reasonOf(application(ctx, name)) }).WithTimeout(timeout).
+					Should(Equal(c.SyncedReason), "%s: %s", c.Name, name)
 			}
 		}
 		edits := 0
