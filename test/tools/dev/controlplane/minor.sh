@@ -14,14 +14,7 @@ version=$($go list -m -versions k8s.io/kubernetes | tr ' ' '\n' | grep "^v$minor
 	exit 1
 }
 rm -rf "$module" && mkdir -p "$module"
-cp -R main.go kubernetes.go kubectl build "$module"
-cat >"$module/others.go" <<'END'
-package main
-
-func runEtcd()     {}
-func runKwok()     {}
-func printStages() {}
-END
+cp -R main.go kubernetes.go kubectl multicall build "$module"
 
 cd "$module"
 {
@@ -31,8 +24,8 @@ cd "$module"
 	sed -n "s|^[[:space:]]*\(k8s.io/[a-z-]*\) => .*|replace \1 => \1 v0${version#v1}|p" "$($go mod download -json "k8s.io/kubernetes@$version" | sed -n 's/.*"GoMod": "\(.*\)".*/\1/p')"
 } >go.mod
 GOFLAGS="${GOFLAGS:-} -mod=mod" $go list -deps . ./kubectl >/dev/null
-$go run ./build --output "$bin/controlplane-$minor" >&2
+$go run ./build --kubernetes-only --output "$bin/controlplane-$minor" >&2
 for name in etcd kwok kwok-stages; do
-	ln -sf "../controlplane/controlplane" "$bin/controlplane-$minor/$name"
+	ln -sf "../controlplane/$name" "$bin/controlplane-$minor/$name"
 done
 echo "$bin/controlplane-$minor"

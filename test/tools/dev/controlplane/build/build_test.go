@@ -63,8 +63,8 @@ func TestOnlyFinishedBuildOfSameSourcesIsUpToDate(t *testing.T) {
 	if upToDate(folder, "a") {
 		t.Error("an empty folder is reported as up to date")
 	}
-	write(t, filepath.Join(folder, binaryName), "")
-	if err := os.Symlink(binaryName, filepath.Join(folder, "etcd")); err != nil {
+	write(t, filepath.Join(folder, etcdKwokName), "")
+	if err := os.Symlink(etcdKwokName, filepath.Join(folder, "etcd")); err != nil {
 		t.Fatal(err)
 	}
 	if err := writeStamp(folder, "a", []string{"etcd"}); err != nil {
@@ -76,7 +76,7 @@ func TestOnlyFinishedBuildOfSameSourcesIsUpToDate(t *testing.T) {
 	if upToDate(folder, "b") {
 		t.Error("a build of other sources is reported as up to date")
 	}
-	if err := os.Remove(filepath.Join(folder, binaryName)); err != nil {
+	if err := os.Remove(filepath.Join(folder, etcdKwokName)); err != nil {
 		t.Fatal(err)
 	}
 	if upToDate(folder, "a") {

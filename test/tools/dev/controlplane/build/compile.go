@@ -7,24 +7,53 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
 
 const kubernetesModule = "k8s.io/kubernetes"
 
-// packages lists the main packages to build. Each binary is named after its folder.
-var packages = []string{".", "./" + kubectlName}
+// stripped are the linker flags that leave out debug information, which would double the link time.
+const stripped = "-s -w"
+
+// buildFromSource fills a folder with the Kubernetes release of go.mod, and returns the names of its programs.
+func buildFromSource(ctx context.Context, module, folder string, kubernetesOnly bool) ([]string, error) {
+	release, err := kubernetesRelease(ctx, module)
+	if err != nil {
+		return nil, err
+	}
+	fmt.Fprintf(os.Stderr, "control plane: building Kubernetes %s from source. "+
+		"The first build takes five to fifteen minutes on two cores; later ones reuse it.\n", release.version)
+
+	shared := []string{serversName, etcdKwokName}
+	if kubernetesOnly {
+		shared = []string{serversName}
+	}
+	names := []string{kubectlName}
+	if err := compile(ctx, module, folder, release.linkerFlags(), slices.Concat(shared, names)); err != nil {
+		return nil, err
+	}
+	for _, binary := range shared {
+		components, err := linkComponents(ctx, folder, binary)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, components...)
+	}
+	return names, nil
+}
 
 // compile builds the binaries in a temporary subfolder and then renames them into place, so that running components are
 // not affected.
-func compile(ctx context.Context, module, folder string) error {
-	release, err := kubernetesRelease(ctx, module)
-	if err != nil {
-		return err
+func compile(ctx context.Context, module, folder, linkerFlags string, binaries []string) error {
+	var packages []string
+	for _, name := range binaries {
+		if name == serversName {
+			name = "" // the module's root
+		}
+		packages = append(packages, "./"+name)
 	}
-	fmt.Fprintf(os.Stderr, "control plane: building Kubernetes %s, etcd and kwok from source. "+
-		"The first build takes five to fifteen minutes on two cores; later ones reuse it.\n", release.version)
 
 	started := time.Now()
 	unfinished := filepath.Join(folder, ".new")
@@ -34,16 +63,16 @@ func compile(ctx context.Context, module, folder string) error {
 	defer os.RemoveAll(unfinished)
 
 	build := exec.CommandContext(ctx, "go",
-		append([]string{"build", "-v", "-buildvcs=false", "-ldflags", release.linkerFlags(), "-o", unfinished}, packages...)...)
+		append([]string{"build", "-v", "-buildvcs=false", "-ldflags", linkerFlags, "-o", unfinished}, packages...)...)
 	build.Dir = module
-	build.Stdout = os.Stdout
-	progress := newProgress(os.Stderr, packageCount(ctx, module))
+	build.Stdout = os.Stderr
+	progress := newProgress(os.Stderr, packageCount(ctx, module, packages))
 	build.Stderr = progress
 	// Send an interrupt instead of a kill, so that go stops the compilers that it started.
 	build.Cancel = func() error { return build.Process.Signal(os.Interrupt) }
 	build.WaitDelay = 10 * time.Second
 
-	err = build.Run()
+	err := build.Run()
 	progress.Close()
 	switch {
 	case ctx.Err() != nil:
@@ -51,7 +80,7 @@ func compile(ctx context.Context, module, folder string) error {
 	case err != nil:
 		return fmt.Errorf("go build: %w", err)
 	}
-	for _, name := range []string{binaryName, kubectlName} {
+	for _, name := range binaries {
 		if err := os.Rename(filepath.Join(unfinished, name), filepath.Join(folder, name)); err != nil {
 			return err
 		}
@@ -61,7 +90,7 @@ func compile(ctx context.Context, module, folder string) error {
 }
 
 // packageCount returns the number of packages in the binaries, for the progress display. 0 means unknown.
-func packageCount(ctx context.Context, module string) int {
+func packageCount(ctx context.Context, module string, packages []string) int {
 	list := exec.CommandContext(ctx, "go", append([]string{"list", "-deps"}, packages...)...)
 	list.Dir = module
 	out, err := list.Output()
@@ -71,7 +100,7 @@ func packageCount(ctx context.Context, module string) int {
 	return strings.Count(string(out), "\n")
 }
 
-// release is the Kubernetes release that go.mod pins. The version is not specified anywhere else.
+// release is the Kubernetes release that go.mod pins.
 type release struct {
 	version   string // v1.37.2
 	buildDate string // RFC 3339; fixed, so that equal sources give equal binaries
@@ -106,8 +135,7 @@ func (r release) linkerFlags() string {
 		{"buildDate", r.buildDate},
 	}
 
-	// Debug information would double the link time.
-	flags := []string{"-s", "-w"}
+	flags := []string{stripped}
 	for _, pkg := range []string{"k8s.io/component-base/version", "k8s.io/client-go/pkg/version"} {
 		for _, v := range values {
 			flags = append(flags, fmt.Sprintf("-X=%s.%s=%s", pkg, v[0], v[1]))

@@ -9,29 +9,32 @@ import (
 	"strings"
 )
 
-// link creates a symbolic link for each component. It gets the names from the binary, to avoid a second list of them.
-func link(ctx context.Context, folder string) ([]string, error) {
-	out, err := exec.CommandContext(ctx, filepath.Join(folder, binaryName), "--names").Output()
+// linkComponents creates a symbolic link for each component of a binary. It gets the names from the binary, to avoid a
+// second list of them.
+func linkComponents(ctx context.Context, folder, binary string) ([]string, error) {
+	out, err := exec.CommandContext(ctx, filepath.Join(folder, binary), "--names").Output()
 	if err != nil {
-		return nil, fmt.Errorf("ask the built binary for its components: %w", err)
+		return nil, fmt.Errorf("ask %s for its components: %w", binary, err)
 	}
 	names := strings.Fields(string(out))
 	for _, name := range names {
-		path := filepath.Join(folder, name)
-		if target, err := os.Readlink(path); err == nil && target == binaryName {
-			continue
-		}
-		// Symlink fails if the path exists, so create the link under another name and rename it.
-		unfinished := path + ".new"
-		if err := os.RemoveAll(unfinished); err != nil {
-			return nil, err
-		}
-		if err := os.Symlink(binaryName, unfinished); err != nil {
-			return nil, err
-		}
-		if err := os.Rename(unfinished, path); err != nil {
+		if err := link(folder, name, binary); err != nil {
 			return nil, err
 		}
 	}
 	return names, nil
+}
+
+// link creates or replaces a symbolic link in a folder.
+func link(folder, name, target string) error {
+	path := filepath.Join(folder, name)
+	// Symlink fails if the path exists, so create the link under another name and rename it.
+	unfinished := path + ".new"
+	if err := os.RemoveAll(unfinished); err != nil {
+		return err
+	}
+	if err := os.Symlink(target, unfinished); err != nil {
+		return err
+	}
+	return os.Rename(unfinished, path)
 }

@@ -1,5 +1,5 @@
-// Command build builds the control plane binary, its links and kubectl, unless they are up to date. It is safe to
-// interrupt or to run concurrently, because binaries are replaced atomically.
+// Command build provides the binaries of a control plane, unless they are up to date. It is safe to interrupt or to run
+// concurrently, because a folder counts as up to date only once it is complete.
 package main
 
 import (
@@ -14,67 +14,68 @@ import (
 	"syscall"
 )
 
+// The names of the binaries, which are those of their packages' folders.
 const (
-	binaryName  = "controlplane"
-	kubectlName = "kubectl"
-	stampName   = ".stamp"
-	lockName    = ".lock"
+	serversName  = "controlplane"
+	etcdKwokName = "etcdkwok"
+	kubectlName  = "kubectl"
 )
 
+type options struct {
+	output         string
+	kubernetesOnly bool
+	choose         bool
+	preferDownload bool
+}
+
 func main() {
-	output := flag.String("output", "", "folder of the binary and its links (default: bin/controlplane of the repository)")
+	var o options
+	flag.StringVar(&o.output, "output", "", "folder of the source build (default: bin/controlplane of the repository)")
+	flag.BoolVar(&o.kubernetesOnly, "kubernetes-only", false, "leave etcd and kwok out of the source build")
+	flag.BoolVar(&o.choose, "choose", false, "download Kubernetes if that saves a source build, and print the chosen folder")
+	flag.BoolVar(&o.preferDownload, "prefer-download", false, "with --choose, take the download even if the source build is up to date")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 
-	if err := run(ctx, *output); err != nil {
+	if err := run(ctx, o); err != nil {
 		fmt.Fprintln(os.Stderr, "control plane:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, output string) error {
+func run(ctx context.Context, o options) error {
 	module, err := moduleRoot()
 	if err != nil {
 		return err
 	}
-	if output == "" {
-		output = filepath.Join(module, "..", "..", "..", "..", "bin", "controlplane")
+	if o.output == "" {
+		o.output = filepath.Join(module, "..", "..", "..", "..", "bin", "controlplane")
 	}
-	if output, err = filepath.Abs(output); err != nil {
+	if o.output, err = filepath.Abs(o.output); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(output, 0o755); err != nil {
-		return err
-	}
-
-	unlock, err := lock(filepath.Join(output, lockName))
+	inputs, err := fingerprint(module)
 	if err != nil {
 		return err
 	}
-	defer unlock()
 
-	want, err := fingerprint(module)
+	source := folder{path: o.output, inputs: inputs, fill: func(ctx context.Context, path string) ([]string, error) {
+		return buildFromSource(ctx, module, path, o.kubernetesOnly)
+	}}
+	if !o.choose {
+		return source.ensure(ctx)
+	}
+	downloaded := folder{path: o.output + "-download", inputs: inputs, fill: func(ctx context.Context, path string) ([]string, error) {
+		return downloadAndBuild(ctx, module, path)
+	}}
+	chosen, err := choose(ctx, source, downloaded, o.preferDownload)
 	if err != nil {
 		return err
 	}
-	if upToDate(output, want) {
-		return nil
-	}
-
-	// Remove the stamp first, so that an interrupted build is not considered up to date.
-	if err := os.RemoveAll(filepath.Join(output, stampName)); err != nil {
-		return err
-	}
-	if err := compile(ctx, module, output); err != nil {
-		return err
-	}
-	names, err := link(ctx, output)
-	if err != nil {
-		return err
-	}
-	return writeStamp(output, want, append(names, kubectlName))
+	fmt.Println(chosen)
+	return nil
 }
 
 // moduleRoot returns the folder of this module's go.mod. `go run` starts the program in the caller's working directory,

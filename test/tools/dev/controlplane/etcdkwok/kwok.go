@@ -14,10 +14,6 @@ import (
 // runKwok runs kwok. It loads the configuration named in os.Args before it builds the command, because the command's
 // defaults come from that configuration.
 func runKwok() {
-	// Discard the global flags of the Kubernetes servers. cobra adds them to every command, and their --version is not
-	// the bool flag that kwok expects. kwok registers no global flags itself.
-	pflag.CommandLine = pflag.NewFlagSet("kwok", pflag.ExitOnError)
-
 	early := pflag.NewFlagSet("kwok", pflag.ContinueOnError)
 	early.ParseErrorsAllowlist.UnknownFlags = true
 	early.Usage = func() {}

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// installs imitates `micromamba create --yes --quiet --prefix DIR`, which also refuses a directory that exists.
+const installs = `mkdir "$5" "$5/bin" || exit
+for name in kube-apiserver kube-controller-manager kube-scheduler kubectl; do
+	echo '#!/bin/sh' >"$5/bin/$name" && chmod +x "$5/bin/$name"
+done`
+
+// useMicromamba makes a shell script the only program on the PATH. An empty script means that there is no micromamba.
+func useMicromamba(t *testing.T, script string) {
+	t.Helper()
+	bin := t.TempDir()
+	t.Setenv("PATH", bin)
+	if script == "" {
+		return
+	}
+	if err := os.WriteFile(filepath.Join(bin, micromamba), []byte("#!/bin/sh\nPATH=/usr/bin:/bin\n"+script), 0o755); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func emptyFolders(t *testing.T) (source, downloaded folder) {
+	t.Helper()
+	source = folder{path: t.TempDir(), inputs: "a", fill: func(_ context.Context, path string) ([]string, error) {
+		return []string{"kube-apiserver"}, os.WriteFile(filepath.Join(path, "kube-apiserver"), nil, 0o755)
+	}}
+	return source, folder{path: t.TempDir(), inputs: "a", fill: download}
+}
+
+func TestKubernetesIsDownloadedOnlyIfThatSavesABuildOrIsPreferred(t *testing.T) {
+	for _, c := range []struct {
+		name, micromamba string
+		built            string // the inputs of an existing source build
+		prefer, want     bool
+	}{
+		{name: "no micromamba"},
+		{name: "no micromamba, and the download is preferred", prefer: true},
+		{name: "no source build", micromamba: installs, want: true},
+		{name: "an outdated source build", micromamba: installs, built: "older", want: true},
+		{name: "an up-to-date source build", micromamba: installs, built: "a"},
+		{name: "an up-to-date source build, and the download is preferred", micromamba: installs, built: "a", prefer: true, want: true},
+		{name: "micromamba fails", micromamba: "exit 1"},
+		{name: "the packages have no servers", micromamba: installs + "\n" + `rm "$5/bin/kube-scheduler"`},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			useMicromamba(t, c.micromamba)
+			source, downloaded := emptyFolders(t)
+			if c.built != "" {
+				if err := (folder{path: source.path, inputs: c.built, fill: source.fill}).ensure(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+			}
+			chosen, err := choose(t.Context(), source, downloaded, c.prefer)
+			if err != nil || (chosen == downloaded.path) != c.want || !upToDate(chosen, "a") {
+				t.Errorf("chose the download: %t, up to date: %t, error: %v", chosen == downloaded.path, upToDate(chosen, "a"), err)
+			}
+		})
+	}
+}
+
+func TestInterruptedDownloadStartsNoSourceBuildAndIsRepairedByTheNextRun(t *testing.T) {
+	useMicromamba(t, installs)
+	source, downloaded := emptyFolders(t)
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	interrupted := downloaded
+	interrupted.fill = func(ctx context.Context, path string) ([]string, error) {
+		write(t, filepath.Join(path, prefixName, "bin", "kube-apiserver"), "half of a file")
+		interrupt()
+		return nil, ctx.Err()
+	}
+	if _, err := choose(ctx, source, interrupted, false); !errors.Is(err, context.Canceled) || upToDate(source.path, "a") {
+		t.Fatalf("error: %v, source build started: %t", err, upToDate(source.path, "a"))
+	}
+
+	if chosen, err := choose(t.Context(), source, downloaded, false); err != nil || chosen != downloaded.path {
+		t.Fatalf("the next run chose %s, with the error %v", chosen, err)
+	}
+
+	useMicromamba(t, "exit 1")
+	if chosen, err := choose(t.Context(), source, downloaded, false); err != nil || chosen != downloaded.path {
+		t.Errorf("a complete download was not reused: chose %s, with the error %v", chosen, err)
+	}
+}
