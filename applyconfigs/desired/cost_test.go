@@ -234,7 +234,10 @@ func intents(t testing.TB, app *v1alpha1.Application) ([]*ownership.Intent, erro
 // spec, and that error messages stay short.
 func TestMemoryIsLinearInSpecSize(t *testing.T) {
 	_, _ = intents(t, application(v1alpha1.ApplicationSpec{Image: "a"})) // exclude one-time initialisation from the measurements
-	for _, c := range costs {
+	for i, c := range costs {
+		if testing.Short() && i%5 != 0 {
+			continue
+		}
 		t.Run(c.name, func(t *testing.T) {
 			var before float64
 			for _, size := range []int{largest / 16, largest / 4} {

@@ -28,11 +28,14 @@ import (
 // TestMovingAFieldKeepsTheChild checks, for random values of each copied short field, that the operator applies
 // the same child if the value is in its partial object. Equal intents cause no request.
 func TestMovingAFieldKeepsTheChild(t *testing.T) {
-	schema := specSchema(t)
+	schema, values := specSchema(t), uint64(100)
+	if testing.Short() {
+		values = 10
+	}
 	for _, field := range movableFields() {
 		t.Run(field.Name, func(t *testing.T) {
 			property := schema.Properties[field.Name]
-			for n := range uint64(100) {
+			for n := range values {
 				value := valueGenerator{rand.New(rand.NewPCG(*seed, n))}.optional(field.Name, &property)
 				if checkMove(t, schema, field, value); t.Failed() {
 					t.Fatalf("repeat with -seed=%d", *seed)

@@ -33,6 +33,9 @@ import (
 func TestEveryPortKeepsEndpoints(t *testing.T) {
 	types, bridged, postponed := schemas.NewTypeConverter(clientgoscheme.Scheme), 0, 0
 	for run := range uint64(120) {
+		if testing.Short() && run%5 != 0 {
+			continue
+		}
 		seed := run % 60
 		m := &model{t: t, types: types, servers: map[desired.ID]*fieldserver.Server{}, random: rand.New(rand.NewPCG(seed, 1))}
 		history := portedits.History(seed, 5, 1)

@@ -59,6 +59,9 @@ func TestTypedClientsCanDecodeEveryAcceptedValue(t *testing.T) {
 			}
 		}
 		for name, property := range schema.Properties {
+			if testing.Short() && strings.Count(template, "{") > 2 {
+				break // the sample leaves out deeply nested fields
+			}
 			walk(strings.Replace(template, "%", `{"`+name+`": %}`, 1), &property)
 		}
 		if schema.AdditionalProperties != nil {

@@ -26,12 +26,15 @@ func list(size int, format string) string {
 }
 
 func TestPlanTakesLinearMemory(t *testing.T) {
-	for _, c := range []struct{ name, before, after string }{
+	for i, c := range []struct{ name, before, after string }{
 		{"renamed containers with the same image", `{name: "a#", image: r/app}`, `{name: "b#", image: r/app}`},
 		{"renamed containers with different images", `{name: "a#", image: "r/app#"}`, `{name: "b#", image: "r/app#"}`},
 		{"removed probes that another manager also owns", `{name: "a#", image: i, livenessProbe: {periodSeconds: 5, exec: {command: [a]}}}`, `{name: "a#", image: i}`},
 		{"changed images that another manager owns", `{name: "a#", image: i}`, `{name: "a#", image: j}`},
 	} {
+		if testing.Short() && i > 0 {
+			break
+		}
 		for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
 			t.Run(c.name+", "+string(policy), func(t *testing.T) {
 				fixture.ExpectLinear(t, 100, func(size int) func() *plan.Plan {
