@@ -31,5 +31,10 @@ esac
 # The GitHub release comes last, so that its manifests never name a missing image.
 make release VERSION="$VERSION" IMAGE="$image"
 make image-push VERSION="$VERSION" IMAGE="$image"
-gh release create "$VERSION" --repo="$REPOSITORY" --verify-tag --prerelease="$prerelease" --title="$VERSION" \
-	--notes="The image is \`$image:$VERSION\`. The changes are in \`deploy/CHANGELOG.md\`." dist/*
+if gh release view "$VERSION" --repo="$REPOSITORY" >/dev/null 2>&1; then
+	# A release that was created in GitHub's interface, or by an earlier run, keeps its title and notes.
+	gh release upload "$VERSION" --repo="$REPOSITORY" --clobber dist/*
+else
+	gh release create "$VERSION" --repo="$REPOSITORY" --verify-tag --prerelease="$prerelease" --title="$VERSION" \
+		--notes="The image is \`$image:$VERSION\`. The changes are in \`deploy/CHANGELOG.md\`." dist/*
+fi

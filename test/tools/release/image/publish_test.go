@@ -43,7 +43,7 @@ func TestPublishRunsItsStepsInOrderAndStopsAtAnError(t *testing.T) {
 	)
 	programs := t.TempDir()
 	for _, program := range []string{"make", "gh"} {
-		script := "#!/bin/sh\necho " + program + " \"$@\"\n[ \"$1\" != \"$FAILING\" ]\n"
+		script := "#!/bin/sh\necho " + program + " \"$@\"\n[ \"$1\" != \"$FAILING\" ] && [ \"$2\" != view -o -n \"$EXISTS\" ]\n"
 		NewWithT(t).Expect(os.WriteFile(filepath.Join(programs, program), []byte(script), 0o700)).To(Succeed())
 	}
 	for _, c := range []struct {
@@ -51,6 +51,7 @@ func TestPublishRunsItsStepsInOrderAndStopsAtAnError(t *testing.T) {
 		published            bool
 	}{
 		{"the image has the repository's name in lower case", "FAILING=", build + push + create, true},
+		{"a release that exists gets the files", "EXISTS=yes", build + push + "gh release upload v1.2.3 --repo=Owner/Name --clobber dist/", true},
 		{"a release candidate is a pre-release", "VERSION=v1.2.3-rc.1", "--prerelease=true", true},
 		{"a failed build stops the release", "FAILING=release", build, false},
 		{"a failed push stops the release", "FAILING=image-push", build + push, false},
