@@ -1,7 +1,8 @@
 version: 2
 updates:
 # The modules in ALIGNED (test/tools/settings.mk). verify-tidy requires them to agree on each version, so one pull request
-# updates them all, including their indirect dependencies.
+# updates them all. Dependabot would time out on their indirect dependencies, so it checks only the direct ones, and the
+# pinned tools, which go.mod also marks as indirect.
 - package-ecosystem: gomod
   directories:
   - /
@@ -18,7 +19,19 @@ updates:
   schedule:
     interval: weekly
   allow:
-  - dependency-type: all
+  - dependency-type: direct
+  - dependency-name: github.com/go-gremlins/gremlins
+    dependency-type: all
+  - dependency-name: github.com/prometheus/prometheus
+    dependency-type: all
+  - dependency-name: helm.sh/helm/v4
+    dependency-type: all
+  - dependency-name: k8s.io/code-generator
+    dependency-type: all
+  - dependency-name: sigs.k8s.io/controller-tools
+    dependency-type: all
+  - dependency-name: sigs.k8s.io/kustomize/kustomize/v5
+    dependency-type: all
   groups:
     modules:
       patterns: ["*"]
