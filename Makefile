@@ -1,6 +1,7 @@
 # The everyday targets. `make help` also lists those of the included files, and test/README.md explains the tests.
 #
-# You need Go, make and a POSIX shell. All other tools are built from pinned Go modules into bin/tools.
+# You need Go, make and a POSIX shell. All other tools are built from pinned Go modules into bin/tools. If micromamba is
+# installed, Kubernetes is downloaded instead.
 
 include test/tools/settings.mk
 include test/tools/tools.mk
@@ -16,11 +17,11 @@ include test/tools/dev/dev.mk
 
 .PHONY: run
 run: $(TOOLS)/local build ## Start a cluster, apply the samples and run the operator in the foreground
-	@exec $(TOOLS)/local run $(if $(METRICS),--metrics=$(METRICS))
+	@$(local-assets) exec $(TOOLS)/local run $(if $(METRICS),--metrics=$(METRICS))
 
 .PHONY: demo
 demo: $(TOOLS)/local build ## Demonstrate and check the main features in a new cluster, step by step
-	@exec $(TOOLS)/local demo
+	@$(local-assets) exec $(TOOLS)/local demo
 
 .PHONY: cluster-up
 cluster-up: $(TOOLS)/local build controlplane ## Start a full control plane in the background, with its kubeconfig in .local/kubeconfig
@@ -49,8 +50,13 @@ clean: ## Remove all build output; stop a running cluster first
 ##@ Test
 
 .PHONY: test
-test: $(ASSETS) $(TOOLS)/ginkgo test-build ## Run all tests: unit tests, the suites, and the tests of the tools
-	@$(MAKE) --jobs=4 --keep-going UNIT= test-unit test-programs test-stories
+test: assets $(TOOLS)/ginkgo test-build-core ## Run the core tests: short unit tests, test/envtest, the example, and the suites' specs with the label core
+	@$(MAKE) --jobs=5 --keep-going $(chosen-assets) $(core-stories) core-unit core-envtest
+	@echo '$(left-out)'
+
+.PHONY: test-slow
+test-slow: controlplane $(TOOLS)/ginkgo test-build ## Run all tests that `make test` leaves out, on bin/controlplane and with the race detector
+	@$(MAKE) --jobs=4 --keep-going KUBEBUILDER_ASSETS='$(BIN)/controlplane' slow-unit slow-programs $(slow-stories)
 
 .PHONY: test-unit
 test-unit: ## Run the tests that need no API server; PKG=./controllers/... selects packages
@@ -61,7 +67,8 @@ else
 endif
 
 .PHONY: test-stories
-test-stories: $(STORIES:%=story-%) ## Run the suites in STORIES (all) on real API servers; SUITE_FLAGS=--focus=TEXT selects specs
+test-stories: assets ## Run the suites in STORIES (all) on real API servers; SUITE_FLAGS=--focus=TEXT selects specs
+	@$(MAKE) $(chosen-assets) $(STORIES:%=story-%)
 
 ##@ Before a commit
 
@@ -88,7 +95,7 @@ lint: $(TOOLS)/golangci-lint ## Run the linters
 	@test/tools/check/verify/lint.sh $(CODE)
 
 .PHONY: verify
-verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-workflows verify-plugin vet lint verify-lint ## Run all static checks
+verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-workflows $(if $(filter 1,$(FULL)),verify-plugin vet,vet-build) lint verify-lint ## Run the static checks; FULL=1 adds verify-plugin and vet
 
 .PHONY: help
 help: ## List the targets

@@ -22,15 +22,19 @@ export GOFLAGS := $(strip $(filter-out -trimpath $(NO_DWARF),$(shell $(GO) env G
 
 # The compiler and the linter are faster with fewer garbage collections. The operator that `make run` and `make bench`
 # start keeps Go's default.
-build controlplane deploy generate image-archive lint vet verify: export GOGC ?= 400
+assets build controlplane deploy generate image-archive lint vet verify: export GOGC ?= 400
 $(TOOLS)/%: export GOGC ?= 400
 
-# The tests find the control plane's binaries as envtest does. If KUBEBUILDER_ASSETS is set, make does not build them.
+# The tests find the control plane's binaries as envtest does. If KUBEBUILDER_ASSETS is set, make provides none.
+# A target that needs the source build depends on $(ASSETS). One that can also use the download depends on `assets`
+# (dev/dev.mk), and passes $(chosen-assets) to its commands.
 ifndef KUBEBUILDER_ASSETS
 KUBEBUILDER_ASSETS := $(BIN)/controlplane
 ASSETS := controlplane
 endif
 export KUBEBUILDER_ASSETS
+chosen-folder = $(or $(if $(ASSETS),$(shell cat $(BIN)/assets.txt 2>/dev/null)),$(KUBEBUILDER_ASSETS))
+chosen-assets = KUBEBUILDER_ASSETS='$(chosen-folder)'
 
 # The example operator is a module of its own, so that it can use only the public API and adds no names to it.
 EXAMPLE := applyconfigs/ssa/example

@@ -1,4 +1,4 @@
-# Settings and rules for the tests. test, test-unit and test-stories are in the Makefile.
+# Settings and rules for the tests. test, test-slow, test-unit and test-stories are in the Makefile.
 
 # The number of packages that are tested in parallel, and the timeout of each. Many packages start a control plane, so
 # more than two gain nothing on a small machine.
@@ -25,19 +25,21 @@ export GORACE ?= atexit_sleep_ms=0
 # Identifies this run of make, so that its suites build the operator and the plugin only once.
 export TEST_RUN := $(or $(TEST_RUN),$(shell date +%s))
 # Fewer garbage collections trade memory for CPU time in every process that these targets start.
-test test-unit test-stories test-programs test-example test-envtest test-mutation fuzz: export GOGC ?= 400
+test test-slow test-unit test-stories test-programs test-example test-envtest test-mutation fuzz: export GOGC ?= 400
 
-# Go processes that run at the same time each compile whatever the build cache lacks. So before its parallel jobs, `make test`
-# compiles the code that they share: `go list -export` compiles without linking. The operator is built with the flags and at
-# the path of test/support/harness, which then finds it up to date.
-.PHONY: test-build
-test-build: | $(ASSETS) $(TOOLS)/ginkgo
+# Go processes that run at the same time each compile whatever the build cache lacks. So before their parallel jobs, both test
+# targets compile the code that the jobs share: `go list -export` compiles without linking. The operator with the race detector
+# is built with the flags and at the path of test/support/harness, which then finds it up to date.
+.PHONY: test-build-core test-build
+test-build-core: | $(TOOLS)/ginkgo
+	@echo 'compiling the operator, the plugin and the test helpers'
 	@$(GO) list -export ./cmd/... ./test/support/... >/dev/null
+test-build: test-build-core
 	$(strip $(call with-c,$(RACE)) $(GO) build -ldflags='-s -w' $(RACE) -o $(BIN)/test/application-operator ./cmd/application-operator)
 
 # Unit tests
 
-# -short skips the unit tests that need an API server. `make test` clears this variable.
+# -short skips the unit tests that need an API server, and lets the slowest ones take a sample.
 UNIT := -short
 # The packages whose tests use several goroutines. Only these run with the race detector, because building the others
 # with it takes longer than testing them.
@@ -45,14 +47,30 @@ CONCURRENT := controllers controllers/internal/metrics cmd/application-operator 
 # The tools in the root module that test-unit covers. test-programs covers the rest of test/.
 UNIT_TOOLS := test/tools/check/crdcompat test/tools/generate/crdreference test/tools/generate/chart
 
-define all-unit-tests
-	$(call go-test,,$(RACE) $(UNIT) $(CONCURRENT:%=./%))
+# The modules in test whose tests need no API server.
+UNIT_MODULES := test/bench test/tools/dev/controlplane test/tools/pinned
+
+# $(call any-of,WORDS) is a regular expression that matches each of the words.
+any-of = ($(subst $(space),|,$(strip $(1))))
+# $(call tested-packages,MODULE) is a shell expression for the directories of a module's packages that have tests.
+tested-packages = $$($(GO) -C $(1) list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...)
+# $(call unit-packages,EXCEPTIONS) is a shell expression for the packages outside test, and UNIT_TOOLS.
+unit-packages = $$($(GO) list ./... | grep -vE '^$(MODULE)/$(call any-of,test/.* $(1))$$') $(UNIT_TOOLS:%=./%)
+# The packages in which -short makes a difference, apart from CONCURRENT.
+shortened = $(filter-out $(CONCURRENT) $(EXAMPLE)/%,$(sort $(patsubst %/,%,$(dir \
+	$(shell grep -rl --include='*_test.go' 'testing\.Short' apis applyconfigs cmd controllers $(UNIT_TOOLS))))))
+
+# $(call race-tests,FLAGS) runs the unit tests that use the race detector.
+define race-tests
+	$(call go-test,,$(RACE) $(1) $(CONCURRENT:%=./%))
 	$(call go-test,,$(RACE) -short -run=Concurrent ./applyconfigs/ownership)
-	$(call go-test,,$(UNIT) $$($(GO) list ./... | grep -vE '^$(MODULE)/(test/|($(subst $(space),|,$(CONCURRENT)))$$)'))
-	$(call go-test,-C test/bench,./...)
-	$(call go-test,-C test/tools/dev/controlplane,./build/...)
-	$(call go-test,-C test/tools/pinned,./...)
-	$(call go-test,,$(UNIT_TOOLS:%=./%))
+endef
+unit-module-tests = for module in $(UNIT_MODULES); do $(call go-test,-C $$module,$(call tested-packages,$$module)) || exit; done
+
+define all-unit-tests
+	$(call race-tests,$(UNIT))
+	$(call go-test,,$(UNIT) $(call unit-packages,$(CONCURRENT)))
+	$(unit-module-tests)
 endef
 
 # Suites
@@ -69,35 +87,73 @@ STORIES ?= $(SUITES)
 .PHONY: $(SUITES:%=story-%)
 $(SUITES:%=story-%): story-%: $(ASSETS) $(TOOLS)/ginkgo
 	$(GO) test -c $(BUILD_TESTS) -o test/suites/$*/ ./test/suites/$*
-	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(if $(word 2,$(STORIES)),,--fail-on-empty) $(SUITE_FLAGS) test/suites/$*/$*.test
+	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(if $(word 2,$(STORIES)),,--fail-on-empty) $(label-filter) $(SUITE_FLAGS) test/suites/$*/$*.test
 
 # test-programs tests the rest of test/. Go caches the results of the root module's packages until a file that they read
-# changes, including the control plane. The separate modules are linked like the suites, and always run.
-run-test = $(GO) -C $(1) test -c $(BUILD_TESTS) -o ./ . && cd $(1) && ./$(notdir $(1)).test -test.timeout=$(TEST_TIMEOUT) $(2)
+# changes, including the control plane. The separate modules are linked like the suites, and always run. The oracle is
+# verbose, so that it reports a program that passed only at a later attempt.
+PROGRAM_MODULES := $(filter-out . $(EXAMPLE) $(UNIT_MODULES),$(CODE))
+# $(call program-tests,EXCEPTIONS) runs them, except for the packages that match one of the regular expressions.
+define program-tests
+	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/$(call any-of,$(SUITES:%=test/suites/%) $(UNIT_TOOLS) $(1))$$'))
+	@for module in $(PROGRAM_MODULES); do for package in $(call tested-packages,$$module); do \
+		name=$${package##*/} && echo "testing $$package" && $(GO) -C "$$package" test -c $(BUILD_TESTS) -o "$$name.test" . && \
+		(cd "$$package" && "./$$name.test" -test.timeout=$(TEST_TIMEOUT) $$([ "$$name" != oracle ] || echo -test.v)) || exit; \
+	done; done
+endef
+
 .PHONY: test-programs
-test-programs: test-example
-	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/($(subst $(space),|,$(SUITES:%=test/suites/%) $(UNIT_TOOLS)))$$'))
-	$(call run-test,test/suites/browser)
-	$(call run-test,test/tools/release/image)
-	$(call run-test,test/suites/monitoring)
-	$(call run-test,test/suites/gitops)
-	$(call run-test,test/suites/oracle,-test.v)
+test-programs: $(ASSETS)
+	@$(MAKE) KUBEBUILDER_ASSETS='$(KUBEBUILDER_ASSETS)' test-example
+	$(call program-tests)
 
 # Tests a copy of the example operator outside the checkout, with only its replace directive changed.
 .PHONY: test-example
-test-example: $(ASSETS)
+test-example: assets
 	@copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && trap 'exit 1' HUP INT TERM && \
 		cp -R $(EXAMPLE)/. "$$copy" && cd "$$copy" && echo "example: in $$copy" && \
-		$(GO) mod edit -replace='$(MODULE)=$(CURDIR)' && $(call go-test,,./...)
+		$(GO) mod edit -replace='$(MODULE)=$(CURDIR)' && $(chosen-assets) $(call go-test,,./...)
 
 .PHONY: test-envtest
-test-envtest: $(ASSETS) ## Run only the conflict tests in test/envtest, on a real API server
-	$(call go-test,,-count=1 -v ./test/envtest)
+test-envtest: assets ## Run only the conflict tests in test/envtest, on a real API server
+	$(chosen-assets) $(call go-test,,-count=1 -v ./test/envtest/...)
+
+# The jobs of `make test` and `make test-slow`. Each slow job runs whatever the core jobs leave out, so no test has to be listed.
+
+# The suites that have specs with the label core (suite.Core).
+CORE_SUITES := integration e2e plugin
+# If the user names suites in STORIES, both targets run those whole.
+names-stories := $(filter-out file,$(origin STORIES))
+# The core specs are few, so a second control plane for each suite would cost more than it saves.
+core-stories = $(if $(names-stories),$(STORIES:%=story-%),PART=core $(if $(filter file,$(origin SUITE_PROCS)),SUITE_PROCS=1) $(CORE_SUITES:%=story-%))
+slow-stories = $(if $(names-stories),,PART=slow) $(STORIES:%=story-%)
+ifeq ($(PART),core)
+label-filter := --label-filter=core
+else ifeq ($(PART),slow)
+# e2e runs whole, because its check of unused permissions needs an unfiltered run.
+$(patsubst %,story-%,$(filter-out e2e,$(CORE_SUITES))): label-filter := --label-filter='!core'
+endif
+
+left-out = The core tests passed. make test-slow runs the rest: the race detector, the long unit tests, the tests of the tools, \
+	$(if $(names-stories),the other suites,the other specs of $(subst $(space),$(comma)$(space),$(CORE_SUITES))$(comma) and all other suites).
+
+.PHONY: core-unit core-envtest slow-unit slow-programs
+core-unit:
+	$(call go-test,,-short $(or $(PKG),$(call unit-packages)))
+core-envtest:
+	$(call go-test,,./test/envtest/...)
+	@$(MAKE) test-example
+slow-unit:
+	$(call race-tests)
+	$(call go-test,,$(shortened:%=./%))
+	$(unit-module-tests)
+slow-programs:
+	$(call program-tests,test/envtest(/.*)?)
 
 ##@ Long tests and benchmarks
 
 .PHONY: test-again
-test-again: ## Run all tests RUNS (10) times in a row, beside two busy loops; takes hours
+test-again: controlplane ## Run `make test` and `make test-slow` RUNS (10) times in a row, beside two busy loops; takes hours
 	@MAKE='$(MAKE)' test/tools/check/verify/again.sh $(or $(RUNS),10)
 
 .PHONY: test-oracle
@@ -109,7 +165,7 @@ test-oracle: $(ASSETS) ## Run ORACLE_PROGRAMS (500) random programs of ORACLE_ST
 test-conflicts: $(ASSETS) ## Compare the plugin's predictions with CONFLICTS_SEEDS (500) random upgrades by Helm and Flux; takes a few minutes
 	CONFLICTS_SEEDS=$(or $(CONFLICTS_SEEDS),500) $(call go-test,-C test/suites/gitops,-count=1 -v -run=TestPredictions .)
 
-# The supported Kubernetes minor versions, other than the one that `make test` uses. The kubectl of each version is also
+# The supported Kubernetes minor versions, other than the one of bin/controlplane. The kubectl of each version is also
 # tested against the newest API server.
 MINORS ?= 1.34 1.35 1.36
 .PHONY: test-matrix

@@ -10,6 +10,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // Pods with goodImage become ready; pods with brokenImage never do.
@@ -24,7 +25,7 @@ const (
 	stalled          = "True " + v1alpha1.ReasonProgressDeadlineExceeded
 )
 
-var _ = Describe("An Application whose image never becomes ready", func() {
+var _ = Describe("An Application whose image never becomes ready", suite.Core, func() {
 	var (
 		s *testNamespace
 		w *recorder

@@ -11,12 +11,13 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // restartedAt is the pod template annotation that kubectl rollout restart sets.
 const restartedAt = "kubectl.kubernetes.io/restartedAt"
 
-var _ = Describe("After kubectl rollout is run on the Deployment, the operator", func() {
+var _ = Describe("After kubectl rollout is run on the Deployment, the operator", suite.Core, func() {
 	var (
 		s *testNamespace
 		w *recorder

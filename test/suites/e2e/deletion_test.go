@@ -12,13 +12,14 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // webApplication is the kubectl argument for the Application web. It includes the group, because other projects also
 // define a kind Application.
 const webApplication = "applications.application.mycompany.io/web"
 
-var _ = Describe("Deleting an Application", func() {
+var _ = Describe("Deleting an Application", suite.Core, func() {
 	var (
 		s *testNamespace
 		w *recorder
@@ -69,7 +70,7 @@ var _ = Describe("Deleting an Application", func() {
 	})
 })
 
-var _ = Describe("Deleting a child", func() {
+var _ = Describe("Deleting a child", suite.Core, func() {
 	It("makes the operator re-create the child once the deletion is complete", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
 		w := s.watch()

@@ -13,6 +13,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // startAutoscaler runs the HorizontalPodAutoscaler controller until the test ends. Even without metrics, the controller
@@ -62,7 +63,7 @@ func (w *recorder) replicaHistory(ctx context.Context, s *testNamespace, name st
 	return slices.Compact(counts)
 }
 
-var _ = Describe("Handing the replica count over when spec.replicas is removed", func() {
+var _ = Describe("Handing the replica count over when spec.replicas is removed", suite.Core, func() {
 	const (
 		scaled        = "image: '" + goodImage + "', replicas: 3"
 		unscaled      = "image: '" + goodImage + "'"

@@ -15,12 +15,13 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // progressing is the result of conditionOf for Ready during a rollout.
 const progressing = "False " + v1alpha1.ReasonProgressing
 
-var _ = Describe("A rollout", func() {
+var _ = Describe("A rollout", suite.Core, func() {
 	var (
 		s *testNamespace
 		w *recorder

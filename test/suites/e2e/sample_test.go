@@ -10,9 +10,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = It("The hardened sample becomes Ready under the restricted Pod Security level, without a partial object", func(ctx context.Context) {
+var _ = It("The hardened sample becomes Ready under the restricted Pod Security level, without a partial object", suite.Core, func(ctx context.Context) {
 	s := newTestNamespace(ctx)
 	Expect(env.MergeYAML(ctx, "platform", s.namespace(), "{metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}}")).To(Succeed())
 	unhardened := &corev1.Pod{

@@ -7,12 +7,13 @@ import (
 	. "github.com/onsi/gomega"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // autoscaler is the field manager under which kube-controller-manager's HorizontalPodAutoscaler scales.
 const autoscaler = "kube-controller-manager"
 
-var _ = Describe("An Application with replicas: 0", func() {
+var _ = Describe("An Application with replicas: 0", suite.Core, func() {
 	It("makes the operator own the replica count, runs no pods and is Ready", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
 		w := s.watch()

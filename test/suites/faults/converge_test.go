@@ -51,7 +51,7 @@ func sameFaultForAll(fault faultproxy.Fault) []subject {
 }
 
 var _ = Describe("The operator applies all edits after it recovers from a failure of", func() {
-	for _, k := range requestKinds {
+	for _, k := range halfOfKinds(0) {
 		if !long() {
 			It(k.name+", with a different fault for each Application", func(ctx SpecContext) { converge(ctx, k, oneFaultEach()) })
 			continue

@@ -24,7 +24,7 @@ const maxRestarts = 12
 const crashes = "crashes"
 
 var _ = Describe("A restarted operator produces the same children, whichever write it was killed after,", Label(crashes), func() {
-	for _, k := range requestKinds {
+	for _, k := range halfOfKinds(1) {
 		if k.optional || k.repeats {
 			continue // this kind has no edit of its own
 		}

@@ -52,6 +52,17 @@ var operatorFlags = []string{
 // long reports whether FAULTS=all selects the long form of the suite.
 func long() bool { return os.Getenv("FAULTS") == "all" }
 
+// halfOfKinds returns all kinds of request, or under FULL=0 every second one, beginning at the given index. A kind without
+// an edit of its own has no crash spec, so it is in both halves.
+func halfOfKinds(first int) (kinds []requestKind) {
+	for i, k := range requestKinds {
+		if suite.Full() || long() || i%2 == first || k.optional || k.repeats {
+			kinds = append(kinds, k)
+		}
+	}
+	return kinds
+}
+
 func TestFaults(t *testing.T) { suite.Run(t, "Faults") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {

@@ -10,6 +10,7 @@ import (
 	"github.com/onsi/gomega/types"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // adoptableSpec is the spec of a hand-made Deployment whose selector and container name match the operator's defaults.
@@ -32,7 +33,7 @@ func consentTo(ctx context.Context, name, object string) {
 	kubectl(ctx, "annotate", "--overwrite", object, v1alpha1.AnnotationAdopt+"="+name)
 }
 
-var _ = Describe("An existing object with the adopt annotation", func() {
+var _ = Describe("An existing object with the adopt annotation", suite.Core, func() {
 	It("is adopted by one unforced apply and keeps its existing fields", func(ctx SpecContext) {
 		By("creating a Deployment and a Service by hand, without the operator's label")
 		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // otherImage is a Deployment spec with which another manager claims a different image.
@@ -17,7 +18,7 @@ spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
   template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}`
 
-var _ = Describe("A field that another manager owns with another value", func() {
+var _ = Describe("A field that another manager owns with another value", suite.Core, func() {
 	It("is reported and left unchanged after a forced server-side apply", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 

@@ -7,9 +7,10 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("A field that another manager owns with the same value", func() {
+var _ = Describe("A field that another manager owns with the same value", suite.Core, func() {
 	It("is shared, and keeps its value when the other manager gives it up", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
@@ -95,7 +96,7 @@ spec:
 	})
 })
 
-var _ = Describe("An environment variable with an explicit empty value", func() {
+var _ = Describe("An environment variable with an explicit empty value", suite.Core, func() {
 	DescribeTable("conflicts when another manager sets a value, and is owned again once the value is empty", func(ctx SpecContext, spec string) {
 		given(ctx, "{image: registry.example/web:1, "+spec+"}")
 		value := appField(`env[name="FLAG"].value`)
@@ -137,7 +138,7 @@ var _ = Describe("An environment variable with an explicit empty value", func() 
 	})
 })
 
-var _ = Describe("An environment variable that is removed from the spec but shared with another manager", func() {
+var _ = Describe("An environment variable that is removed from the spec but shared with another manager", suite.Core, func() {
 	DescribeTable("stays in the Deployment and is named in the Synced message", func(ctx SpecContext, rest string) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: OLD, value: a}, {name: NEW, value: b}]}")
 		applyDeployment(ctx, "other", "\nspec: {template: {spec: {containers: [{name: app, env: [{name: OLD, value: a}]}]}}}")

@@ -11,9 +11,10 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("A new Application", func() {
+var _ = Describe("A new Application", suite.Core, func() {
 	It("gets a Deployment and a Service with one apply each", func(ctx SpecContext) {
 		By("applying an Application with spec.expose")
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")

@@ -6,9 +6,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("A manual change to a child", func() {
+var _ = Describe("A manual change to a child", suite.Core, func() {
 	BeforeEach(func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, env: [{name: A, value: a}, {name: B, value: b}]}")
 	})

@@ -8,9 +8,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("An edited Application", func() {
+var _ = Describe("An edited Application", suite.Core, func() {
 	It("updates only the child that the edit affects", func(ctx SpecContext) {
 		By("applying an Application with a Service")
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")

@@ -13,6 +13,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 const (
@@ -94,7 +95,7 @@ func eventuallyReplicasOwnedBy(ctx context.Context, managers ...string) {
 	}).Should(ConsistOf(managers))
 }
 
-var _ = Describe("spec.replicas", func() {
+var _ = Describe("spec.replicas", suite.Core, func() {
 	It("can be removed without changing the live count, after which any manager can scale", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted, mark := countReplicas(ctx), auditMark()

@@ -12,9 +12,10 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("Once an Application is synced, the operator", func() {
+var _ = Describe("Once an Application is synced, the operator", suite.Core, func() {
 	// zeros matches the zero values that appear when a typed API struct is marshalled instead of an apply
 	// configuration.
 	const zeros = `creationTimestamp|"status"|strategy|replicas|:\{\}|:\[\]|:null|:0[,}]|:""`

@@ -15,6 +15,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // conflictGauge holds the values of the metric application_operator_field_conflicts, keyed by "KIND MANAGER".
@@ -71,7 +72,7 @@ func eventNotes(ctx context.Context, reason string) ([]string, error) {
 	return all, nil
 }
 
-var _ = Describe("A conflict", func() {
+var _ = Describe("A conflict", suite.Core, func() {
 	const spec = "{image: registry.example/web:1, replicas: 2, env: [{name: A, value: ours}], conflictPolicy: %s}"
 
 	for _, policy := range []string{"Abort", "Yield"} {
@@ -190,7 +191,7 @@ var _ = Describe("A conflict", func() {
 	})
 })
 
-var _ = Describe("A child that is created late, after its Application was replaced by one of the same name,", func() {
+var _ = Describe("A child that is created late, after its Application was replaced by one of the same name,", suite.Core, func() {
 	It("is not modified for the new Application, which waits for the child's deletion", func(ctx SpecContext) {
 		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
 			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())

@@ -7,9 +7,10 @@ import (
 	. "github.com/onsi/gomega"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("A paused Application", func() {
+var _ = Describe("A paused Application", suite.Core, func() {
 	const paused = "{image: registry.example/web:2, replicas: 2, paused: true}"
 
 	It("gets no children until it is resumed", func(ctx SpecContext) {

@@ -5,9 +5,10 @@ import (
 	. "github.com/onsi/gomega"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("When spec.expose is removed from an Application, the operator", func() {
+var _ = Describe("When spec.expose is removed from an Application, the operator", suite.Core, func() {
 	const (
 		exposed   = "{image: registry.example/web:1, port: 8080, expose: ClusterIP}"
 		unexposed = "{image: registry.example/web:1, port: 8080}"

@@ -8,11 +8,13 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // A removed field must disappear from the child and from the operator's claims. The child must then equal a child that
 // never had the field.
-var _ = DescribeTable("A field that is removed from the spec is removed from the child:",
+var _ = DescribeTable("A field that is removed from the spec is removed from the child:", suite.Core,
 	func(ctx SpecContext, before, after, path string) {
 		By("applying a spec with " + before)
 		given(ctx, fmt.Sprintf("{image: registry.example/web:1, %s}", before))

@@ -6,9 +6,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("A conflict ends automatically", func() {
+var _ = Describe("A conflict ends automatically", suite.Core, func() {
 	const image = `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`
 
 	AfterEach(func(ctx SpecContext) {

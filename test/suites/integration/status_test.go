@@ -15,9 +15,10 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("The status of an Application", func() {
+var _ = Describe("The status of an Application", suite.Core, func() {
 	// applyAudited applies conditions to the Application's status as another controller.
 	applyAudited := func(ctx context.Context, conditions string) {
 		GinkgoHelper()

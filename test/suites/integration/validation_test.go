@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // badName is the message of the CRD rule for metadata.name.
@@ -24,7 +25,7 @@ const fixedSelector = "spec.selector cannot be set, changed or removed while the
 // fixedServiceName is the message of the CRD rule that forbids changing spec.serviceName.
 const fixedServiceName = "spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
 
-var _ = It("The CRD rejects a change of spec.serviceName while the Service exists", func(ctx SpecContext) {
+var _ = It("The CRD rejects a change of spec.serviceName while the Service exists", suite.Core, func(ctx SpecContext) {
 	write(ctx, "{image: a, port: 80, expose: ClusterIP}")
 	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, port: 80, expose: ClusterIP, serviceName: front}"))).
 		To(MatchError(ContainSubstring(fixedServiceName)))
@@ -166,7 +167,7 @@ var invalidSpecs = []invalidSpec{
 	{"env has more than 1000 entries", "env: [" + manyVariables(1001) + "]", "spec.env: Too many: 1001: must have at most 1000 items"},
 }
 
-var _ = Describe("An Application", func() {
+var _ = Describe("An Application", suite.Core, func() {
 	It("is rejected on POST and on Server-Side Apply when it breaks any validation rule", func(ctx SpecContext) {
 		for _, r := range invalidSpecs {
 			object := manifest("{image: registry.example/web:1, " + r.spec + "}")

@@ -12,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // appField returns the full path of a field of the main container.
@@ -55,7 +56,7 @@ func without(paths []string, excluded ...string) []string {
 	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return slices.Contains(excluded, path) })
 }
 
-var _ = Describe("conflictPolicy Yield", func() {
+var _ = Describe("conflictPolicy Yield", suite.Core, func() {
 	const spec = `{conflictPolicy: Yield, image: "registry.example/web:%d", replicas: 2, port: 8080, expose: ClusterIP, command: [serve],
 		env: [{name: A, value: "ours-%[1]d"}, {name: B, value: "ours-%[1]d"}]}`
 

@@ -10,6 +10,8 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 const (
@@ -70,7 +72,7 @@ func (q conflictCause) setUp(ctx context.Context, spec string) {
 	awaitConflicts(ctx)
 }
 
-var _ = Describe("kubectl application conflicts", func() {
+var _ = Describe("kubectl application conflicts", suite.Core, func() {
 	It("prints that there are no conflicts, and exits with 0, if the Application has none", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		Expect(listConflicts(ctx)).To(BeEmpty())

@@ -168,5 +168,5 @@ var _ = DescribeTable("In a random series of releases, diff -f predicts the chil
 			h.release(ctx, spec, h.random.IntN(3) == 0)
 		}
 	},
-	seedEntries("DIFF_SEEDS", "1-4"),
+	seedEntries("DIFF_SEEDS", "1-4", "1"),
 )

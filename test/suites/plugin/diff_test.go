@@ -16,11 +16,12 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 const handedOver = `.spec.replicas keeps its value, which "application-operator-handover" owns until another manager writes it: 2`
 
-var _ = Describe("The diff command", func() {
+var _ = Describe("The diff command", suite.Core, func() {
 	diffFile := func(ctx context.Context, spec string, args ...string) result {
 		GinkgoHelper()
 		return pluginWithInput(ctx, manifest(spec), append([]string{"diff", "--filename=-", "--field-manager=author"}, args...)...)
@@ -285,7 +286,7 @@ var _ = Describe("The diff command", func() {
 	})
 })
 
-var _ = Describe("The render command", func() {
+var _ = Describe("The render command", suite.Core, func() {
 	It("prints the objects that the operator applies, so applying them under its manager name changes nothing", func(ctx SpecContext) {
 		givenSynced(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
 		// Compare only the generation and the operator's entry with its time, because controllers may write other

@@ -5,9 +5,11 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-var _ = Describe("kubectl", func() {
+var _ = Describe("kubectl", suite.Core, func() {
 	It("finds the plugin on PATH", func(ctx SpecContext) {
 		Expect(kubectl(ctx, "", "plugin", "list", "--name-only").stdout).To(ContainSubstring("kubectl-application\n"))
 		Expect(kubectl(ctx, "", "application", "version").stdout).To(HavePrefix("kubectl-application v1.2.3-test "))

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // workload is a format string for a Deployment and its Service. Its argument is the labels and annotations of the tool
@@ -124,6 +125,9 @@ func followStatus(ctx context.Context, choice string) {
 var _ = Describe("After an adoption and a manual change, the commands printed by the status command unblock later rollouts:", func() {
 	for c, creator := range creators {
 		for i, intervention := range interventions {
+			if c != i && !suite.Full() {
+				continue // the sample has each creator and each intervention once
+			}
 			policy := []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield}[(c+i)%2]
 			choice := []string{"K", "T"}[(c+i)/2%2]
 			apply := [][]string{{"apply"}, {"apply", "--server-side"}}[(c/2+i/2+i)%2]

@@ -12,6 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // ownerList is the output of "owners --output=json". It is declared here, from the documentation, so that a change of
@@ -67,7 +69,7 @@ const (
 	byDNS      = "dns Apply"
 )
 
-var _ = Describe("The owners command", func() {
+var _ = Describe("The owners command", suite.Core, func() {
 	const app = `.spec.template.spec.containers[name="app"]`
 
 	It("reports the exact owners of items in keyed lists, from the cluster, a file and a pipe", func(ctx SpecContext) {

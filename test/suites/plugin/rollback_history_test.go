@@ -281,5 +281,5 @@ var _ = DescribeTable("In a random history of releases, a rollback and the CI jo
 		}
 		p.releaseServing(ctx, podlives.Healthy)
 	},
-	seedEntries("ROLLBACK_SEEDS", "1-6"),
+	seedEntries("ROLLBACK_SEEDS", "1-6", "1-2"),
 )

@@ -20,11 +20,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/fixture"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var operator = managedfields.Applier(v1alpha1.FieldManager)
 
-var _ = Describe("The take command", func() {
+var _ = Describe("The take command", suite.Core, func() {
 	take := func(ctx context.Context, args ...string) result {
 		GinkgoHelper()
 		return plugin(ctx, append([]string{"take", "web"}, args...)...)
@@ -214,7 +215,7 @@ var _ = Describe("The take command", func() {
 	})
 })
 
-var _ = Describe("The give command", func() {
+var _ = Describe("The give command", suite.Core, func() {
 	give := func(ctx context.Context, args ...string) result {
 		GinkgoHelper()
 		return plugin(ctx, append([]string{"release", "web", "--yes"}, args...)...)

@@ -29,7 +29,9 @@ import (
 type release string
 
 const (
-	firstRelease release = "2a943c5"
+	// firstRelease and latestRelease are named here because releases() sorts by name, not by age.
+	firstRelease  release = "2a943c5"
+	latestRelease release = "a9c53738"
 	// rolesRelease is the oldest release whose roles the current operator must work with.
 	rolesRelease release = "0c0e5e89"
 )

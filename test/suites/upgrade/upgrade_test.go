@@ -15,10 +15,22 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var _ = Describe("An upgrade", func() {
 	for _, r := range releases() {
+		if !suite.Full() && r != firstRelease && r != latestRelease {
+			It("from "+string(r)+" keeps every Application running", func(ctx SpecContext) {
+				before := install(ctx, r)
+				begin := auditMark()
+				applyManifests(ctx, "default")
+				Expect(env.StartOperator(ctx)).To(Succeed())
+				expectAllSeen(ctx)
+				expectUnchanged(ctx, r, before, begin)
+			})
+			continue
+		}
 		It("from "+string(r)+" keeps every Application running and the plugin's results, and the next spec change rolls out", func(ctx SpecContext) {
 			before := install(ctx, r)
 			begin := auditMark()

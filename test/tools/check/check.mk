@@ -6,6 +6,11 @@
 vet: ## Vet the control plane's module, which is too large for the linter
 	@echo 'vet: test/tools/dev/controlplane'; $(GO) -C test/tools/dev/controlplane vet ./...
 
+# Vets only the builder, which needs none of Kubernetes. Building the control plane type-checks the rest.
+.PHONY: vet-build
+vet-build:
+	@echo 'vet: test/tools/dev/controlplane/build'; $(GO) -C test/tools/dev/controlplane vet ./build ./multicall
+
 # Not part of `make verify`: it needs the network, and its result changes without a commit.
 .PHONY: vulncheck
 vulncheck: $(TOOLS)/govulncheck ## Report known vulnerabilities that the operator, the plugin or the libraries can reach; needs the network

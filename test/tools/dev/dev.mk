@@ -6,8 +6,21 @@ ifeq ($(origin KUBECONFIG),command line)
 export KUBECONFIG
 run demo: export USE_EXISTING_CLUSTER = true
 else
-run demo: $(ASSETS)
+run demo: assets
+local-assets = $(chosen-assets)
 endif
+
+# Chooses a control plane, in the order that test/README.md gives, and records its folder for $(chosen-assets).
+# PREFER_DOWNLOAD=1 takes the download even if bin/controlplane is up to date.
+.PHONY: assets
+assets:
+ifdef ASSETS
+	@folder=$$($(GO) -C test/tools/dev/controlplane run ./build --choose $(if $(filter 1,$(PREFER_DOWNLOAD)),--prefer-download)) && \
+		echo "$$folder" >$(BIN)/assets.txt && $(call print-version,$$folder)
+else ifeq ($(MAKELEVEL),0)
+	@$(call print-version,$$KUBEBUILDER_ASSETS)
+endif
+print-version = echo "control plane: $$("$(1)/kube-apiserver" --version) in $(1)"
 
 ##@ Development
 

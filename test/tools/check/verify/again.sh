@@ -16,5 +16,6 @@ while [ "$run" -lt "$1" ]; do
 	run=$((run + 1))
 	begun=$(date +%s)
 	"$MAKE" test TEST_FLAGS=-count=1
+	"$MAKE" test-slow TEST_FLAGS=-count=1
 	printf '\n==> run %s of %s passed after %s s\n\n' "$run" "$1" "$(($(date +%s) - begun))"
 done
