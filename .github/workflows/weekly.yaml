@@ -16,6 +16,11 @@ jobs:
       matrix:
         arguments:
         - vulncheck
+        - verify FULL=1
+        - controlplane test # on the newest Kubernetes
+        - test-slow FULL=1
+        - test-faults
+        - fuzz
         - test-matrix MINORS=1.34
         - test-matrix MINORS=1.35
         - test-matrix MINORS=1.36
