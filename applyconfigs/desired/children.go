@@ -19,11 +19,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// Children holds the apply configurations of all children of an Application.
+// Children holds the apply configurations of all children of an Application. A child is typed unless a partial object was
+// merged over it, which makes it an *unstructured.Unstructured.
 type Children struct {
-	// Deployment is never nil.
+	// Deployment is an *appsv1ac.DeploymentApplyConfiguration, or with spec.deployment an *unstructured.Unstructured. It is never nil.
 	Deployment any
-	// Service is nil if the spec asks for no Service.
+	// Service is a *corev1ac.ServiceApplyConfiguration, or with spec.service an *unstructured.Unstructured. It is nil if the spec
+	// asks for no Service.
 	Service any
 
 	built *builtChildren

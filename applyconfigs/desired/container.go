@@ -10,10 +10,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// completeContainer adds the name and the ports to the main container, which holds the copied fields. It also removes
-// the empty values that count as unset.
+// completeContainer adds the ports to the main container, and removes the empty values that count as unset.
 func completeContainer(app *v1alpha1.Application, c *corev1ac.ContainerApplyConfiguration) {
-	c.WithName(app.ContainerName())
 	for _, p := range portsOf(app) {
 		c.WithPorts(p.inContainer())
 	}

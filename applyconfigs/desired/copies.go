@@ -127,14 +127,10 @@ func shortSpelling(app *v1alpha1.Application, child *Child, long string) string 
 	return "spec"
 }
 
-// dropNullQuantities removes the resources whose quantity is null, which would be encoded as "0".
+// dropNullQuantities removes the resources of init containers and volumes whose quantity is null, which would be encoded as "0".
 func dropNullQuantities(spec *v1alpha1.ApplicationSpec) {
-	containers := []*corev1.ResourceRequirements{spec.Resources}
 	for i := range spec.InitContainers {
-		containers = append(containers, spec.InitContainers[i].Resources)
-	}
-	for _, resources := range containers {
-		if resources != nil {
+		if resources := spec.InitContainers[i].Resources; resources != nil {
 			resources.Limits, resources.Requests = withoutNulls(resources.Limits), withoutNulls(resources.Requests)
 		}
 	}

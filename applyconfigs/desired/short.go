@@ -33,7 +33,7 @@ func ShortFields(app *v1alpha1.Application) []ShortField {
 	return fields
 }
 
-// shortRow defines a short field. A row that is not derived is a plain copy, which needs no further code.
+// shortRow defines a short field. A row that is neither basic nor derived is a plain copy, which needs no further code.
 type shortRow struct {
 	name string
 	// kind is the kind of the child. It defaults to the Deployment.
@@ -42,8 +42,8 @@ type shortRow struct {
 	in func(*v1alpha1.Application) fieldpath.Path
 	as string
 
-	// basic marks a copied field that the CRD and validateSpec validate, and that is the source of its path even while
-	// it is unset. The other copied fields are parsed like a partial object.
+	// basic marks a copied field that deploymentWith sets with a typed call. The CRD and validateSpec validate it, and it
+	// is the source of its path even while it is unset. The other copied fields are parsed like a partial object.
 	basic bool
 	// common marks a copied field that every child gets. It gives way to the child's own short fields and partial object.
 	common bool
