@@ -19,8 +19,10 @@ func TestWebhookAdmitsEveryApplicationAndWarns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := SetupWarnings(mgr, Options{}); err != nil {
-		t.Fatal(err)
+	for range 2 { // a repeated set-up is harmless
+		if err := SetupWarnings(mgr, Options{}); err != nil {
+			t.Fatal(err)
+		}
 	}
 	withSpec := func(fields string) string {
 		return `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"a",` + fields + `}}`

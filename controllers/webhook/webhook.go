@@ -3,9 +3,15 @@ package webhook
 
 import (
 	"context"
+	"fmt"
+	"net/http"
+	"net/url"
 	"slices"
 
+	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -33,21 +39,29 @@ func Setup(mgr ctrl.Manager, legacyManagers []string) error {
 
 // SetupWithAccount is Setup, and also warns about a spec that uses the operator's ServiceAccount.
 func SetupWithAccount(mgr ctrl.Manager, legacyManagers []string, account client.ObjectKey) error {
-	mgr, err := stored.ForWebhook(mgr)
-	if err != nil {
-		return err
+	scheme := runtime.NewScheme()
+	if err := desired.AddToScheme(scheme); err != nil {
+		return fmt.Errorf("registering the kinds of the children: %w", err)
 	}
-	return ctrl.NewWebhookManagedBy(mgr, &v1alpha1.Application{}).WithValidator(&warner{
-		cache:          mgr.GetCache(),
-		childTypes:     schemas.NewTypeConverter(mgr.GetScheme()),
-		legacyManagers: legacyManagers,
-		account:        account,
-	}).RecoverPanic(false).Complete() // a recovered panic would deny the request, but a broken connection is ignored
+	server := mgr.GetWebhookServer()
+	if mux := server.WebhookMux(); mux != nil {
+		// Like controller-runtime's builder, keep a handler that the program has registered already. Register would panic.
+		if _, pattern := mux.Handler(&http.Request{URL: &url.URL{Path: path}}); pattern == path {
+			return nil
+		}
+	}
+	server.Register(path, &admission.Webhook{
+		Handler:      &warner{cache: mgr.GetCache(), childTypes: schemas.NewTypeConverter(scheme), legacyManagers: legacyManagers, account: account},
+		RecoverPanic: new(false), // a recovered panic would deny the request, but a broken connection is ignored
+	})
+	return nil
 }
 
-// warner is an admission.Validator that returns warnings and never denies a request. It reads only the cached children,
-// so it sends no request and does not delay admission. Problems that the cache does not reveal are reported later, in
-// the status of the Application.
+// path is the address that the ValidatingWebhookConfiguration calls.
+const path = "/validate-application-mycompany-io-v1alpha1-application"
+
+// warner returns warnings and never denies a request. It reads only the cached children, so it sends no request and does
+// not delay admission. Problems that the cache does not reveal are reported later, in the status of the Application.
 type warner struct {
 	cache          client.Reader
 	childTypes     apimanagedfields.TypeConverter
@@ -55,21 +69,18 @@ type warner struct {
 	account        client.ObjectKey
 }
 
-var _ admission.Validator[*v1alpha1.Application] = &warner{}
-
-// ValidateCreate implements admission.Validator.
-func (w *warner) ValidateCreate(ctx context.Context, app *v1alpha1.Application) (admission.Warnings, error) {
-	return w.warnings(ctx, app), nil
-}
-
-// ValidateUpdate implements admission.Validator.
-func (w *warner) ValidateUpdate(ctx context.Context, _, app *v1alpha1.Application) (admission.Warnings, error) {
-	return w.warnings(ctx, app), nil
-}
-
-// ValidateDelete implements admission.Validator.
-func (*warner) ValidateDelete(context.Context, *v1alpha1.Application) (admission.Warnings, error) {
-	return nil, nil
+// Handle implements admission.Handler. An admission.Validator would deny a request whose old or new object does not decode,
+// and with it the correction.
+func (w *warner) Handle(ctx context.Context, request admission.Request) admission.Response {
+	allowed, received := admission.Allowed(""), &stored.Application{}
+	if request.Operation == admissionv1.Delete || utiljson.Unmarshal(request.Object.Raw, received) != nil {
+		return allowed
+	}
+	app, _ := stored.View(received) // only an unstructured object can fail
+	if cause := stored.Unread(app); cause != "" {
+		return allowed.WithWarnings("The children will not be updated, because " + cause)
+	}
+	return allowed.WithWarnings(w.warnings(ctx, app)...)
 }
 
 func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admission.Warnings {
