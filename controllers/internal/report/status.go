@@ -5,9 +5,6 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -20,10 +17,6 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/status"
 )
-
-func (r *Reporter) applier() *ssa.Applier {
-	return &ssa.Applier{Client: r.Client, Types: r.Types, FieldManager: record.Status.Name, Subresource: record.Status.Subresource}
-}
 
 // applyStatus applies a status unless that is a no-op. It yields the fields that other managers own, and returns the
 // status with those conflicts added.
@@ -120,31 +113,6 @@ func (r *Reporter) plan(app *v1alpha1.Application, derived *v1alpha1.Application
 	}
 	plan, err := r.applier().Plan(intent, live, ssa.Yield)
 	return derived, plan, err
-}
-
-// send applies the status to the version of the Application that it was derived from. The status subresource ignores the UID, so only the
-// resourceVersion protects a later Application with the same name.
-//
-// With that precondition, an Application that is edited continuously would never get a status. So after the second lost
-// race in a row, send reads the Application from the API server and, if only its spec has changed, applies the status
-// without a resourceVersion.
-func (r *Reporter) send(ctx context.Context, app *v1alpha1.Application, mem *Memory, steps []*ownership.Intent) error {
-	applyTo := func(version string) error {
-		live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{UID: app.UID, ResourceVersion: version}}
-		_, err := r.applier().Execute(ctx, &ssa.Plan{Live: live, Steps: steps}, ssa.Options{AfterWrite: r.CountApply})
-		return err
-	}
-	err, lostBefore := applyTo(app.ResourceVersion), mem.lostAt
-	if mem.lostAt = ""; !apierrors.IsConflict(err) || !outcome.IsLostRace(err) {
-		return err
-	}
-	mem.lostAt = app.ResourceVersion
-	current := &v1alpha1.Application{}
-	if lostBefore == "" || lostBefore == app.ResourceVersion || r.APIReader.Get(ctx, client.ObjectKeyFromObject(app), current) != nil ||
-		current.UID != app.UID || current.Generation <= app.Generation || !equality.Semantic.DeepEqual(current.Status, app.Status) {
-		return err
-	}
-	return applyTo("")
 }
 
 func (r *Reporter) logElided(ctx context.Context) {
