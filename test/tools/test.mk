@@ -115,7 +115,7 @@ test-example: assets
 		$(GO) mod edit -replace='$(MODULE)=$(CURDIR)' && $(chosen-assets) $(call go-test,,./...)
 
 .PHONY: test-envtest
-test-envtest: assets ## Run only the conflict tests in test/envtest, on a real API server
+test-envtest: assets ## Run test/envtest on a real API server: the operator's conflict test, and all tests of package ssa that need a server
 	$(chosen-assets) $(call go-test,,-count=1 -v ./test/envtest/...)
 
 # The jobs of `make test` and `make test-slow`. Each slow job runs whatever the core jobs leave out, so no test has to be listed.
