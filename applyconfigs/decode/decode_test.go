@@ -75,7 +75,7 @@ func TestSpecKeepsReadableFieldsAndNamesTheOthers(t *testing.T) {
 	}
 }
 
-func TestSpecThatIsNoObjectOrphansTheChildren(t *testing.T) {
+func TestSpecThatIsNotAnObjectDecodesWithDeletionPolicyOrphan(t *testing.T) {
 	if spec, unread := decode.Spec([]byte(`"a"`)); spec.DeletionPolicy != "Orphan" || paths(unread) != "spec" {
 		t.Errorf("got the policy %q, and the unread fields %q", spec.DeletionPolicy, paths(unread))
 	}

@@ -25,9 +25,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestMovingAFieldKeepsTheChild checks, for random values of each copied short field, that the operator applies
+// TestMovingAShortFieldToThePartialObjectLeavesTheChildUnchanged checks, for random values of each copied short field, that the operator applies
 // the same child if the value is in its partial object. Equal intents cause no request.
-func TestMovingAFieldKeepsTheChild(t *testing.T) {
+func TestMovingAShortFieldToThePartialObjectLeavesTheChildUnchanged(t *testing.T) {
 	schema, values := specSchema(t), uint64(100)
 	if testing.Short() {
 		values = 10
@@ -45,7 +45,7 @@ func TestMovingAFieldKeepsTheChild(t *testing.T) {
 	}
 }
 
-func TestMovingAnEmptyValueKeepsTheChild(t *testing.T) {
+func TestMovingAnEmptyValueToThePartialObjectLeavesTheChildUnchanged(t *testing.T) {
 	schema, fields := specSchema(t), movableFields()
 	for _, spec := range []string{
 		"automountServiceAccountToken: false", "terminationGracePeriodSeconds: 0", "minReadySeconds: 0", "replicas: 0", "serviceAccountName: ''",

@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestNameOfContainerPortComesFromItsOwnEntry(t *testing.T) {
+func TestSourceOfAContainerPortNameIsItsEntryInTheSpec(t *testing.T) {
 	const ports = `.spec.template.spec.containers[name="app"].ports`
 	app := &v1alpha1.Application{Spec: v1alpha1.ApplicationSpec{
 		Image: "a", Port: new(int32(1)), Expose: v1alpha1.ExposeClusterIP,

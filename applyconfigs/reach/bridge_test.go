@@ -47,7 +47,7 @@ func TestTargetDuringRolloutNeverReachesAnotherPortOfTheOldPods(t *testing.T) {
 	}
 }
 
-func TestRejectedServiceKeepsEachPortApartFromTheOthers(t *testing.T) {
+func TestLiveServicePortIsMatchedOnlyWithItsOwnSuccessor(t *testing.T) {
 	live := listOf[corev1.ServicePort](t, "{name: a, port: 1}, {name: b, port: 2}")
 	// want is the number of the first live port's successor, or 0.
 	for next, want := range map[string]int32{

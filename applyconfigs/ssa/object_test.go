@@ -150,14 +150,14 @@ func TestFromObjectReturnsNilForNil(t *testing.T) {
 	}
 }
 
-func TestFromObjectUsesTheObjectsChoiceAmongSeveralKinds(t *testing.T) {
+func TestFromObjectUsesTheTypeMetaIfTheSchemeHasSeveralVersions(t *testing.T) {
 	config, err := ssa.FromObject(specimenScheme(t, "v1", "v2"), &specimen{TypeMeta: metav1.TypeMeta{APIVersion: "example.com/v2", Kind: "Specimen"}})
 	if got, _ := json.Marshal(config); err != nil || !strings.Contains(string(got), "example.com/v2") {
 		t.Errorf("got %s and the error %v, want version v2", got, err)
 	}
 }
 
-func TestFromObjectExplainsWhatItCannotConvert(t *testing.T) {
+func TestFromObjectNamesTheCauseOfAFailedConversion(t *testing.T) {
 	named := metav1.ObjectMeta{Name: "a"}
 	for _, test := range []struct {
 		known  *runtime.Scheme

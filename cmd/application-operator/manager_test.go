@@ -25,7 +25,7 @@ import (
 	"mycompany.io/application-operator/controllers"
 )
 
-func TestSchemeHasDeploymentsAndEventsAndLeavesApplicationsToTheController(t *testing.T) {
+func TestManagerSchemeRegistersDeploymentsAndEventsButNotApplications(t *testing.T) {
 	for _, object := range []runtime.Object{&appsv1.Deployment{}, &eventsv1.Event{}} {
 		if _, _, err := newScheme().ObjectKinds(object); err != nil {
 			t.Error(err)

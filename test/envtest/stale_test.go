@@ -94,7 +94,7 @@ func TestStaleReadKeepsTheCondition(t *testing.T) {
 	}
 }
 
-func TestStaleReadHidesNoOtherProblem(t *testing.T) {
+func TestStaleReadOfOneChildDoesNotHideTheFailureOfAnother(t *testing.T) {
 	f, o := newFamily(t), ssa.Options{}
 	created := f.mustApplySet(setOf(settings("a", "1"), settings("b", "1")), o, "a=Created b=Created", "apply a", "apply b").Children
 	a, b := created[0].Object.(*corev1.ConfigMap), created[1].Object.(*corev1.ConfigMap)

@@ -34,7 +34,7 @@ func decoderOf(types ...runtime.Object) runtime.Decoder {
 }
 
 // An informer lists if the API server cannot stream the initial objects.
-func TestListDecodesWhateverItsItemsContain(t *testing.T) {
+func TestListDecodesEvenIfAnItemHasInvalidValues(t *testing.T) {
 	decoded, err := runtime.Decode(decoderOf(&ApplicationList{}), []byte(`{"apiVersion":"application.mycompany.io/v1alpha1","kind":"ApplicationList",`+
 		`"items":[`+withSpec(almostWhole)+`,`+withSpec(ordinary)+`]}`))
 	if err != nil {

@@ -79,7 +79,7 @@ func (f facts) broken(recorded []string) []string {
 	})
 }
 
-func TestOnlyARemovedKeyOrAChangedStableValueBreaksRecordedJSON(t *testing.T) {
+func TestJSONComparisonFailsOnlyForARemovedKeyOrAChangedStableValue(t *testing.T) {
 	for _, c := range []struct {
 		name, released, current string
 		want                    []string

@@ -82,7 +82,7 @@ func TestGeneralAdviceIsPrintedOnceOnStandardError(t *testing.T) {
 	}
 }
 
-func TestLabelsAreSharedOnlyIfTheAutoscalerHasThem(t *testing.T) {
+func TestImportPutsALabelIntoSpecLabelsOnlyIfTheAutoscalerHasItToo(t *testing.T) {
 	stdout, _, err := run(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {team: a, tier: b}}, spec: {
   selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}
 ---

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestOnlyTargetThatAReleaseHasRemovedIsStale(t *testing.T) {
+func TestTargetPortIsStaleOnlyIfAReleaseRemovedItsContainerPort(t *testing.T) {
 	const pin, second = "ports: [{port: 80, targetPort: 8080}]", "ports: [{name: b, port: 8080}]"
 	const follow, correct = "remove its targetPort", "correct or remove its entry"
 	old, udp := corev1.ContainerPort{ContainerPort: 8080}, corev1.ContainerPort{ContainerPort: 8080, Protocol: corev1.ProtocolUDP}

@@ -77,7 +77,7 @@ func TestSampleManifestsUseEveryShortField(t *testing.T) {
 	}
 }
 
-func TestLabelsHoldsOnlyTheLabelsOfAllChildren(t *testing.T) {
+func TestSpecLabelsGetsOnlyTheLabelsThatAllChildrenShare(t *testing.T) {
 	deployment, service := parse(t, withPorts("{name: app, containerPort: 80}", "", "ports: [{name: app, port: 80, targetPort: app}]"))
 	deployment.SetLabels(map[string]string{"team": "a", "tier": "web", "empty": ""})
 	service.SetLabels(map[string]string{"team": "a", "tier": "edge"})

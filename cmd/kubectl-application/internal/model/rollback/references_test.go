@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestOnlyObjectsThatAPodNeedsToStartAreReferences(t *testing.T) {
+func TestReferencesListOnlyTheObjectsThatAPodNeedsToStart(t *testing.T) {
 	const volumes = "volumes: [{name: a, configMap: {name: c}}, {name: b, secret: {secretName: s}}, {name: c, persistentVolumeClaim: {claimName: data}}, " +
 		"{name: d, projected: {sources: [{configMap: {name: pc}}, {secret: {name: ps}}, {secret: {name: o, optional: true}}]}}]"
 	for spec, want := range map[string]string{

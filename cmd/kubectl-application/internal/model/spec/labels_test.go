@@ -2,7 +2,7 @@ package spec
 
 import "testing"
 
-func TestKeptLabelChangesNoOtherChild(t *testing.T) {
+func TestKeepingALabelOfOneChildLeavesTheOtherChildrenUnchanged(t *testing.T) {
 	const (
 		exposed = "expose: ClusterIP, port: 80, "
 		blue    = exposed + "labels: {team: blue}"
@@ -21,7 +21,7 @@ func TestKeptLabelChangesNoOtherChild(t *testing.T) {
 	})
 }
 
-func TestKeptValueGoesIntoTheShortFieldThatIsCopiedToIt(t *testing.T) {
+func TestKeepingALiveValueWritesItToItsShortField(t *testing.T) {
 	checkHotfixes(t, map[string]hotfix{
 		"Service's metadata": {
 			spec: "expose: ClusterIP, port: 80, serviceLabels: {a: blue}, serviceAnnotations: {b: blue}", service: []string{"blue", "red"},

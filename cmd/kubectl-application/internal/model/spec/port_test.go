@@ -102,7 +102,7 @@ func checkHotfixes(t *testing.T, cases map[string]hotfix) {
 	}
 }
 
-func TestKeptPortGoesIntoItsShortFieldAndLeavesTheOtherChildAlone(t *testing.T) {
+func TestKeepingALivePortWritesItsShortFieldAndLeavesTheOtherChildUnchanged(t *testing.T) {
 	const (
 		main     = "expose: NodePort, port: 8080, "
 		grpc     = "name: grpc, port: 9000, servicePort: 90"

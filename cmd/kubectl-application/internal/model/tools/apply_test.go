@@ -66,7 +66,7 @@ func TestManagerThatAppliesUsersFileIsInferredFromManagedFields(t *testing.T) {
 	}
 }
 
-func TestOnlySomeEntriesAreMigratedBeforeTheApplyIsValidated(t *testing.T) {
+func TestOnlyHelmAndArgoCDMigrateManagedFieldsBeforeTheirApplyIsValidated(t *testing.T) {
 	for _, c := range []struct {
 		tool    *Tool
 		manager string

@@ -18,7 +18,7 @@ func withMetadata(t *testing.T, metadata string) *unstructured.Unstructured {
 	return object
 }
 
-func TestArgoCDsOptionsAreAddedToThoseOfTheUser(t *testing.T) {
+func TestKeepAnnotationPreservesExistingArgoCDSyncOptions(t *testing.T) {
 	sync, compare := keepAnnotations[ArgoCD][0], keepAnnotations[ArgoCD][1]
 	for _, c := range []struct {
 		wanted        keepAnnotation
@@ -46,7 +46,7 @@ func entryOf(manager, parent, field, key string) string {
 		"fieldsV1: {'f:" + parent + "': {'f:" + field + "': {'f:" + key + "': {}}}}}]"
 }
 
-func TestOnlyTrackedObjectsMissAProtection(t *testing.T) {
+func TestKeepAnnotationIsRequiredOnlyIfAToolTracksTheObject(t *testing.T) {
 	const options = "argocd.argoproj.io/sync-options"
 	for metadata, want := range map[string]int{
 		"labels: {app.kubernetes.io/instance: shop}":                                                                   0,
@@ -64,7 +64,7 @@ func TestOnlyTrackedObjectsMissAProtection(t *testing.T) {
 	}
 }
 
-func TestInstanceLabelIsArgoCDsOnlyWithEvidence(t *testing.T) {
+func TestInstanceLabelIsATrackingLabelOnlyIfArgoCDTracksTheObjectByIt(t *testing.T) {
 	const key = "app.kubernetes.io/instance"
 	const label, id = "labels: {" + key + ": shop}, ", "annotations: {argocd.argoproj.io/tracking-id: 'shop:/Service:shop/web'}"
 	byArgoCD := entryOf(ArgoCD.Manager, "metadata", "labels", key)
