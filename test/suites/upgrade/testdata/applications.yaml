@@ -86,6 +86,23 @@ pod-fields:
     topologySpreadConstraints: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}]
     terminationGracePeriodSeconds: 10
     minReadySeconds: 1
+ports-and-rollout:
+  notIn: [2a943c5, 0c0e5e89, 571a6ade, 8ca0c967]
+  spec:
+    image: registry.example/web:1
+    port: 8080
+    protocol: TCP
+    appProtocol: http
+    servicePortName: web
+    additionalPorts: [{name: metrics, port: 9090, servicePort: 9090}]
+    targetPortsByNumber: true
+    expose: ClusterIP
+    labels: {team: shop}
+    serviceLabels: {tier: front}
+    serviceAnnotations: {team: shop}
+    strategy: {rollingUpdate: {maxUnavailable: 0}}
+    revisionHistoryLimit: 3
+    progressDeadlineSeconds: 300
 
 # Partial objects.
 sidecar:

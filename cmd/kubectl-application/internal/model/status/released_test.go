@@ -48,6 +48,26 @@ var releasedDiagnoses = map[string]map[string]string{
 		"container app keeps exiting with exit code 143 (CrashLoopBackOff). " +
 			"Its startup probe may be stopping it: check the probe, and the time that it allows": "CrashLoopBackOff",
 	},
+	"a9c53738": {
+		"container app is stopped because its postStart hook fails (PostStartHookError). Check the hook, whose error kubectl describe pod shows": "PostStartHookError",
+		"container app has exited once with exit code 3, and runs again (RecentRestarts). Read its log with kubectl logs --previous":             "RecentRestarts",
+		"node worker-1 is not ready or has stopped reporting (NodeNotReady). Check it with kubectl describe node":                                "NodeNotReady",
+		"they need PersistentVolumeClaim data, which does not exist (Unschedulable). Create it, or correct claimName":                            "Unschedulable",
+		"they need PersistentVolumeClaim data, which is being deleted (Unschedulable). Create it again once it is gone":                          "Unschedulable",
+		"no node satisfies their required pod affinity (Unschedulable). Check that the pods that it selects are running":                         "Unschedulable",
+		"no node satisfies their topology spread constraints (Unschedulable). Check topologyKey and maxSkew, or use ScheduleAnyway":              "Unschedulable",
+		"no node can provide their volumes (Unschedulable). Check their PersistentVolumeClaims with kubectl describe pvc":                        "Unschedulable",
+		"no node has their host ports free (Unschedulable). Remove hostPort, or add nodes: a rolling update needs a spare node":                  "Unschedulable",
+
+		"no node satisfies the required pod anti-affinity (Unschedulable). " +
+			"Add nodes, or make the rule preferred: a rolling update needs a spare node": "Unschedulable",
+		"scheduling gate example.com/quota holds them back (SchedulingGated). " +
+			"Check the controller that removes it, or remove it from the spec": "SchedulingGated",
+		"container app has exited once with exit code 3, which may begin a crash loop (CrashLoopBackOff). " +
+			"Read its log with kubectl logs --previous": "CrashLoopBackOff",
+		"container app keeps exiting with exit code 137 (CrashLoopBackOff). " +
+			"Its postStart hook may be failing: kubectl describe pod shows whether the hook or a probe stops it": "CrashLoopBackOff",
+	},
 }
 
 // reportOnMessage returns the report on a rollout whose pods were not read, as in a list.
