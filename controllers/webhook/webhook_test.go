@@ -2,10 +2,12 @@ package webhook
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"strings"
 	"testing"
 
+	admissionv1 "k8s.io/api/admission/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -76,16 +78,15 @@ func TestWebhookWarnsButNeverDenies(t *testing.T) {
 		{"a probe that uses an unknown port name", &cachedDeployment{}, unknownPort, 1},
 	} {
 		w := &warner{cache: c.cache, childTypes: applyconfigurations.NewTypeConverter(scheme.Scheme)}
-		for verb, validate := range map[string]func() (admission.Warnings, error){
-			"create": func() (admission.Warnings, error) { return w.ValidateCreate(t.Context(), c.app) },
-			"update": func() (admission.Warnings, error) { return w.ValidateUpdate(t.Context(), fixture.App(), c.app) },
-		} {
-			if got, err := validate(); len(got) != c.want || err != nil {
-				t.Errorf("%s: %s: warnings %q, error %v", c.name, verb, got, err)
-			}
+		raw, err := json.Marshal(c.app)
+		if err != nil {
+			t.Fatal(err)
 		}
-		if got, err := w.ValidateDelete(t.Context(), c.app); got != nil || err != nil {
-			t.Errorf("%s: delete: warnings %q, error %v", c.name, got, err)
+		for operation, want := range map[admissionv1.Operation]int{admissionv1.Create: c.want, admissionv1.Update: c.want, admissionv1.Delete: 0} {
+			request := admissionv1.AdmissionRequest{Operation: operation, Object: runtime.RawExtension{Raw: raw}}
+			if got := w.Handle(t.Context(), admission.Request{AdmissionRequest: request}); len(got.Warnings) != want || !got.Allowed {
+				t.Errorf("%s: %s: warnings %q, allowed: %t", c.name, operation, got.Warnings, got.Allowed)
+			}
 		}
 	}
 }
