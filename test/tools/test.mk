@@ -128,10 +128,10 @@ names-stories := $(filter-out file,$(origin STORIES))
 core-stories = $(if $(names-stories),$(STORIES:%=story-%),PART=core $(if $(filter file,$(origin SUITE_PROCS)),SUITE_PROCS=1) $(CORE_SUITES:%=story-%))
 slow-stories = $(if $(names-stories),,PART=slow) $(STORIES:%=story-%)
 ifeq ($(PART),core)
-label-filter := --label-filter=core
+label-filter := --label-filter=core --silence-skips
 else ifeq ($(PART),slow)
 # e2e runs whole, because its check of unused permissions needs an unfiltered run.
-$(patsubst %,story-%,$(filter-out e2e,$(CORE_SUITES))): label-filter := --label-filter='!core'
+$(patsubst %,story-%,$(filter-out e2e,$(CORE_SUITES))): label-filter := --label-filter='!core' --silence-skips
 endif
 
 left-out = The core tests passed. make test-slow runs the rest: the race detector, the long unit tests, the tests of the tools, \
