@@ -40,7 +40,7 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 		f.Exit = exit
 	case waiting == "PodInitializing" && c.isQueued:
 	case waiting != "CreateContainerError" && c.keepsExiting(exit, now):
-		f.rank, f.Summary = c.explainExit(exit)
+		c.explainExit(f, exit)
 		f.Exit = exit
 	case waiting == "ContainerCreating", waiting == "PodInitializing":
 		set(starting, "is still being created (ContainerCreating). kubectl application status shows the Event with the cause")
@@ -56,10 +56,11 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 	}
 }
 
-// explainExit returns the rank and the summary of a crash loop, or of a first exit that may begin one.
-func (c *container) explainExit(exit *corev1.ContainerStateTerminated) (rank, string) {
+// explainExit adds the cause to the finding about a crash loop, or about a first exit that may begin one.
+func (c *container) explainExit(f *Finding, exit *corev1.ContainerStateTerminated) {
 	if exit.Reason == oomKilled {
-		return outOfMemory, c.summary("runs out of memory (OOMKilled). Raise its memory limit")
+		f.rank, f.Summary = outOfMemory, c.summary("runs out of memory (OOMKilled). Raise its memory limit")
+		return
 	}
 	advice := "Read its log with kubectl logs --previous"
 	// The status does not record that a probe or a hook stopped the container. It shows only the usual results of SIGTERM and SIGKILL.
@@ -67,6 +68,7 @@ func (c *container) explainExit(exit *corev1.ContainerStateTerminated) (rank, st
 	if exit.ExitCode == 0 || exit.ExitCode == killed || exit.ExitCode == terminated {
 		switch liveness, startup := c.spec.LivenessProbe != nil, c.spec.StartupProbe != nil; {
 		case c.spec.Lifecycle != nil && c.spec.Lifecycle.PostStart != nil:
+			f.SuspectsHook = true
 			advice = "Its postStart hook may be failing: kubectl describe pod shows whether the hook or a probe stops it"
 		case liveness && startup:
 			advice = "Its liveness probe or startup probe may be stopping it: check both, and the time that they allow"
@@ -78,11 +80,12 @@ func (c *container) explainExit(exit *corev1.ContainerStateTerminated) (rank, st
 	}
 	switch {
 	case c.hasExitedOnce() && c.State.Running != nil:
-		return exitedOnce, c.summary("has exited once with exit code %d, and runs again (RecentRestarts). %s", exit.ExitCode, advice)
+		f.rank, f.Summary = exitedOnce, c.summary("has exited once with exit code %d, and runs again (RecentRestarts). %s", exit.ExitCode, advice)
 	case c.hasExitedOnce():
-		return exitedOnce, c.summary("has exited once with exit code %d, which may begin a crash loop (CrashLoopBackOff). %s", exit.ExitCode, advice)
+		f.rank, f.Summary = exitedOnce, c.summary("has exited once with exit code %d, which may begin a crash loop (CrashLoopBackOff). %s", exit.ExitCode, advice)
+	default:
+		f.rank, f.Summary = crashes, c.summary("keeps exiting with exit code %d (CrashLoopBackOff). %s", exit.ExitCode, advice)
 	}
-	return crashes, c.summary("keeps exiting with exit code %d (CrashLoopBackOff). %s", exit.ExitCode, advice)
 }
 
 func (c *container) summary(format string, args ...any) string {

@@ -67,14 +67,14 @@ func (c *container) inspect(now time.Time) Finding {
 	case exit != nil && exit.ExitCode != 0:
 		f.Reason = cmp.Or(exit.Reason, "Error")
 	}
-	exit := c.lastExit(now)
+	exit := c.recentExit(now)
 	switch {
 	case c.hasCompleted():
 	case c.Ready && c.State.Running != nil:
 		if exit != nil && !isLost(exit) && !isStartError(exit) {
 			f.Exit = exit
 			if c.keepsExiting(exit, now) {
-				_, f.Summary = c.explainExit(exit)
+				c.explainExit(&f, exit)
 				f.rank = readyAgain
 				if c.hasExitedOnce() {
 					f.rank = readyAfterOneExit
@@ -99,12 +99,17 @@ func (c *container) waitingReason() string {
 	return c.State.Waiting.Reason
 }
 
-// lastExit returns the container's latest exit, or nil if it has none or has run for a long time since.
-func (c *container) lastExit(now time.Time) *corev1.ContainerStateTerminated {
+// latestExit returns the container's latest exit, or nil if it has none.
+func (c *container) latestExit() *corev1.ContainerStateTerminated {
+	return cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+}
+
+// recentExit returns the container's latest exit, or nil if it has none or has run for a long time since.
+func (c *container) recentExit(now time.Time) *corev1.ContainerStateTerminated {
 	if running := c.State.Running; running != nil && now.Sub(running.StartedAt.Time) > recent {
 		return nil
 	}
-	exit := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+	exit := c.latestExit()
 	if exit != nil && c.runsOnce && exit.ExitCode == 0 { // it runs again after a reboot
 		return nil
 	}

@@ -27,6 +27,8 @@ type Finding struct {
 	// failure, including those in which a container that has crashed repeatedly is briefly ready. It is empty if the finding explains no problem.
 	// Its first sentence states the cause in the form that ParseSummary reads.
 	Summary string
+	// SuspectsHook is set if a failing postStart hook would explain the Exit.
+	SuspectsHook bool
 
 	rank rank
 }
@@ -83,7 +85,7 @@ func Inspect(pod *corev1.Pod, now time.Time) []Finding {
 	var named, unnamed []Finding
 	for _, f := range findings {
 		if hasEnded {
-			f.rank, f.Summary, f.Exit = none, "", nil
+			f.rank, f.Summary, f.Exit, f.SuspectsHook = none, "", nil, false
 		}
 		if f.Reason != "" {
 			named = append(named, f)
