@@ -142,8 +142,9 @@ func (r *Reconciler) addPodFailure(
 		}
 	}
 	wasFailing := app.Status.ObservedGeneration == app.Generation && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady)
+	mem.pods.CountFalls(deployment, mem.history.Markable(deployment, r.Clock.Now()), r.Clock.Now())
 	status.AddPodFailure(derived, mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now()))
-	if mem.pods.KeepsExiting() {
+	if mem.pods.HasCrashed() {
 		derived.History = mem.history.MarkCrash(deployment, r.Clock.Now())
 	}
 }

@@ -1,5 +1,5 @@
 // Package pods finds out why the pods of a Deployment are unavailable. It caches no pods, and lists them only for a Deployment that has
-// stopped making progress.
+// stopped making progress, or whose pods become unavailable soon after its rollout.
 package pods
 
 import (
@@ -46,6 +46,5 @@ func nextChange(pods []corev1.Pod, now time.Time) time.Duration {
 // The kubelet names the hook only between its failure and the back-off.
 func isSameHookFailure(earlier string, found podhealth.Finding) bool {
 	reason, _ := podhealth.ParseSummary(earlier)
-	return reason == "PostStartHookError" && found.Exit != nil && strings.Contains(found.Summary, "postStart hook may") &&
-		strings.HasPrefix(earlier, "container "+found.Container.Name+" ")
+	return reason == "PostStartHookError" && found.SuspectsHook && strings.HasPrefix(earlier, "container "+found.Container.Name+" ")
 }

@@ -1,6 +1,7 @@
 package pods
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
@@ -47,15 +48,28 @@ type Memory struct {
 	cause    string
 	// isCrashLoop is set if the cause is a container that keeps exiting.
 	isCrashLoop bool
-	// hasExitedAgain is set if that container has exited more than once.
-	hasExitedAgain bool
+
+	falls falls
+	// hasCrashed is set if the last call of Cause has found that the pods have stopped serving.
+	hasCrashed bool
 }
 
 // Next returns the time of the next inspection, or zero.
-func (m *Memory) Next() time.Time { return m.next }
+func (m *Memory) Next() time.Time {
+	if due := m.falls.due; m.next.IsZero() || !due.IsZero() && due.Before(m.next) {
+		return due
+	}
+	return m.next
+}
 
-// KeepsExiting reports whether the last cause is a container that has exited more than once.
-func (m *Memory) KeepsExiting() bool { return m.hasExitedAgain }
+// CountFalls watches the available pods of a revision that has just rolled out. Call it before Cause, with the revision 0 if
+// there is no such revision. The Deployment may then be nil.
+func (m *Memory) CountFalls(deployment *appsv1.Deployment, revision int64, now time.Time) {
+	m.falls.observe(deployment, revision, now)
+}
+
+// HasCrashed reports whether the last call of Cause has listed the pods, and found that they have stopped serving.
+func (m *Memory) HasCrashed() bool { return m.hasCrashed }
 
 type progress struct {
 	uid                types.UID
@@ -89,53 +103,67 @@ func progressTime(deployment *appsv1.Deployment, now time.Time) time.Time {
 // WasFailing is set if the stored status reports an unfinished rollout of the current spec. A new process then inspects at once, so that it
 // does not remove the cause from the status.
 func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, wasFailing bool, now time.Time) string {
+	m.hasCrashed = false
+	isDue, isAfterFall := m.schedule(deployment, wasFailing, now), m.falls.takeDue(now)
+	if !isDue && !isAfterFall {
+		return m.cause
+	}
+	found, err := inspect(ctx, api, deployment, now)
+	if err != nil {
+		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
+	}
+	m.hasCrashed = err == nil && found.showsCrash(deployment, isAfterFall)
+	if !isDue {
+		return m.cause
+	}
+
+	m.interval = min(2*m.interval, maxInterval)
+	m.next = now.Add(cmp.Or(found.changesIn, m.interval))
+	if isSameHookFailure(m.cause, found.cause) {
+		found.cause.Summary = m.cause
+	}
+	if err == nil || apierrors.IsForbidden(err) { // a transient error keeps the last cause
+		m.cause, m.isCrashLoop = found.cause.Summary, found.cause.Exit != nil && found.cause.Summary != ""
+	}
+	return m.cause
+}
+
+// schedule records the progress of a Deployment, and reports whether the cause of its unavailable pods is to be sought now.
+func (m *Memory) schedule(deployment *appsv1.Deployment, wasFailing bool, now time.Time) (isDue bool) {
 	if deployment == nil || deployment.Status.UnavailableReplicas == 0 {
-		*m = Memory{seen: true}
-		return ""
+		*m = Memory{seen: true, falls: m.falls}
+		return false
 	}
 	current := progress{deployment.UID, deployment.Generation, deployment.Status.UpdatedReplicas, deployment.Status.AvailableReplicas}
 	switch {
 	case !m.seen && wasFailing:
-		*m = Memory{seen: true, next: now, interval: grace}
+		*m = Memory{seen: true, next: now, interval: grace, falls: m.falls}
 	case m.isCrashLoop && current.advances(m.last) && current.onlyAvailableDiffers(m.last):
 		// A crashing pod may be available between its exits, so the cause stays until an early inspection.
 		if soon := progressTime(deployment, now).Add(grace); soon.Before(m.next) {
 			m.next = soon
 		}
 	case m.next.IsZero(), current.advances(m.last):
-		*m = Memory{seen: true, next: progressTime(deployment, now).Add(grace), interval: grace}
+		*m = Memory{seen: true, next: progressTime(deployment, now).Add(grace), interval: grace, falls: m.falls}
 	}
-	if m.last = current; now.Before(m.next) {
-		return m.cause
-	}
-	m.interval = min(2*m.interval, maxInterval)
-	m.next = now.Add(m.interval)
-	found, changesIn, err := inspect(ctx, api, deployment, now)
-	if changesIn > 0 {
-		m.next = now.Add(changesIn)
-	}
-	if isSameHookFailure(m.cause, found) {
-		found.Summary = m.cause
-	}
-	if err != nil {
-		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
-	}
-	if err == nil || apierrors.IsForbidden(err) { // a transient error keeps the last cause
-		m.cause, m.isCrashLoop = found.Summary, found.Exit != nil && found.Summary != ""
-		c := found.Container
-		m.hasExitedAgain = m.isCrashLoop && (c.RestartCount > 1 || c.RestartCount == 1 && c.State.Running == nil)
-	}
-	return m.cause
+	m.last = current
+	return !now.Before(m.next)
 }
 
-// inspect lists the pods of a Deployment page by page, until it finds an active one that fails, and returns the most specific finding.
-// ChangesIn is the longest result of nextChange for a page.
-func inspect(
-	ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time,
-) (found podhealth.Finding, changesIn time.Duration, err error) {
+// inspection is the result of listing the pods of a Deployment.
+type inspection struct {
+	tally
+
+	// cause is the most specific finding, and changesIn the longest result of nextChange for a page.
+	cause     podhealth.Finding
+	changesIn time.Duration
+}
+
+// inspect lists the pods of a Deployment page by page, until it finds an active one that fails.
+func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found inspection, err error) {
 	selector, err := selectorOf(deployment)
 	if err != nil {
-		return found, 0, err
+		return found, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
@@ -146,19 +174,20 @@ func inspect(
 	for range maxPages {
 		page := &corev1.PodList{}
 		if err := api.List(ctx, page, options); err != nil {
-			return found, 0, err
+			return inspection{cause: found.cause}, err
 		}
-		found, options.Continue = worse(found, diagnose(page.Items, now)), page.Continue
-		changesIn = max(changesIn, nextChange(page.Items, now))
+		found.cause, options.Continue = worse(found.cause, diagnose(page.Items, now)), page.Continue
+		found.changesIn = max(found.changesIn, nextChange(page.Items, now))
 		active := slices.DeleteFunc(slices.Clone(page.Items), func(pod corev1.Pod) bool { return podhealth.HasEnded(&pod) })
-		if page.Continue == "" || diagnose(active, now).Failing {
+		found.add(active, now)
+		if found.isSample = page.Continue != ""; !found.isSample || diagnose(active, now).Failing {
 			break
 		}
 		if len(active) < len(page.Items) && options.FieldSelector == nil { // evicted pods pile up, and could fill all pages
-			options.FieldSelector, options.Continue = notEnded, ""
+			options.FieldSelector, options.Continue, found.tally = notEnded, "", tally{}
 		}
 	}
-	return found, changesIn, nil
+	return found, nil
 }
 
 var notEnded = fields.AndSelectors(

@@ -232,7 +232,81 @@ func (l *crowdedLister) List(_ context.Context, list client.ObjectList, options 
 
 func TestPagesOfEvictedPodsDoNotHideActivePod(t *testing.T) {
 	api := &crowdedLister{evicted: podWith(t, "phase: Failed, reason: Evicted"), active: podWith(t, container(pulling))}
-	if got, _, err := inspect(t.Context(), api, unavailableDeployment(), start); err != nil || !strings.Contains(got.Summary, "cannot pull") {
-		t.Errorf("got %q, %v", got.Summary, err)
+	if got, err := inspect(t.Context(), api, unavailableDeployment(), start); err != nil || !strings.Contains(got.cause.Summary, "cannot pull") {
+		t.Errorf("got %q, %v", got.cause.Summary, err)
 	}
+}
+
+func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
+	// A step has one letter for each pod: ready, unready after having been ready, never ready, ready again after two
+	// restarts (k), or on a lost node. lists is the number of list requests so far.
+	type step struct {
+		second int
+		pods   string
+		lists  int
+	}
+	for name, c := range map[string]struct {
+		steps   []step
+		isOld   bool
+		crashed bool
+	}{
+		"pods that stay ready":         {steps: []step{{0, "rr", 0}, {500, "rr", 0}}},
+		"a scale-down":                 {steps: []step{{0, "rrr", 0}, {1, "rr", 0}, {2, "r", 0}, {60, "r", 0}}},
+		"one short fall":               {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {60, "r", 0}}},
+		"a second fall":                {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 1}}, crashed: true},
+		"a second fall, much later":    {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 0}}, isOld: true},
+		"unready for 30 seconds":       {steps: []step{{0, "r", 0}, {10, "u", 0}, {25, "u", 1}, {39, "u", 1}, {40, "u", 2}}, crashed: true},
+		"one flapping pod of two":      {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ur", 1}, {4, "rr", 1}, {5, "ur", 1}, {6, "rr", 1}, {18, "rr", 2}}},
+		"restarts during the back-off": {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ru", 1}, {4, "rr", 1}, {5, "ur", 1}, {18, "kr", 2}}, crashed: true},
+		"a node that is lost twice":    {steps: []step{{0, "r", 0}, {1, "l", 0}, {2, "r", 0}, {3, "l", 1}, {100, "l", 2}}},
+		"slow replacements":            {steps: []step{{0, "r", 0}, {1, "n", 0}, {2, "r", 0}, {3, "n", 1}, {100, "n", 2}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var mem Memory
+			api, revision := &lister{}, int64(2)
+			if c.isOld {
+				revision = 0
+			}
+			var changed time.Time
+			for n, s := range c.steps {
+				now := start.Add(time.Duration(s.second) * time.Second)
+				if n == 0 || s.pods != c.steps[n-1].pods {
+					changed = now
+				}
+				replicas, available := int32(len(s.pods)), int32(strings.Count(s.pods, "r")+strings.Count(s.pods, "k"))
+				d := unavailableDeployment()
+				d.Spec.Replicas = &replicas
+				d.Status = appsv1.DeploymentStatus{Replicas: replicas, UpdatedReplicas: replicas, AvailableReplicas: available, UnavailableReplicas: replicas - available}
+				api.pods = nil
+				for _, letter := range s.pods {
+					api.pods = append(api.pods, podOfLetter(letter, changed))
+				}
+				wasDue := !mem.Next().IsZero() && !mem.Next().After(now)
+				before := len(api.selectors)
+				mem.CountFalls(d, revision, now)
+				mem.Cause(t.Context(), api, d, false, now)
+				if want := c.crashed && n == len(c.steps)-1; len(api.selectors) != s.lists || mem.HasCrashed() != want {
+					t.Fatalf("after %d seconds: %d lists, crashed: %t", s.second, len(api.selectors), mem.HasCrashed())
+				}
+				if len(api.selectors) > before && !wasDue && !changed.Equal(now) {
+					t.Errorf("after %d seconds: nothing would have caused the reconcile that lists the pods", s.second)
+				}
+			}
+		})
+	}
+}
+
+func podOfLetter(letter rune, changed time.Time) corev1.Pod {
+	recording := map[rune]string{'u': "readiness", 'n': "readiness", 'k': "liveness", 'l': "node-not-ready"}[letter]
+	if recording == "" {
+		return corev1.Pod{}
+	}
+	status := podstatuses.Load(recording, changed.Add(-time.Minute))
+	switch letter {
+	case 'u':
+		podstatuses.LoseReadiness(&status, changed)
+	case 'k':
+		status.ContainerStatuses[0].RestartCount = 2
+	}
+	return corev1.Pod{Status: status}
 }

@@ -27,14 +27,18 @@ func withHistory(status *v1alpha1.ApplicationStatus, history []v1alpha1.Revision
 	return &changed
 }
 
-// addsRevisions reports whether a history continues the stored one with new revisions. Those can wait for the next status
-// write, whereas a stored revision that has become wrong cannot.
-func addsRevisions(stored, history []v1alpha1.Revision) bool {
+// canWait reports whether a history continues the stored one with new revisions, or has cleared the mark of its last one.
+// Both can wait for the next status write, whereas a stored revision that has become wrong cannot.
+func canWait(stored, history []v1alpha1.Revision) bool {
 	if len(stored) == 0 {
 		return len(history) > 0
 	}
-	last := slices.IndexFunc(history, func(r v1alpha1.Revision) bool { return equality.Semantic.DeepEqual(r, stored[len(stored)-1]) })
-	return last >= 0 && last < len(history)-1
+	was := stored[len(stored)-1]
+	last := slices.IndexFunc(history, func(r v1alpha1.Revision) bool {
+		r.Crashed = r.Crashed || was.Crashed
+		return equality.Semantic.DeepEqual(r, was)
+	})
+	return last >= 0 && (last < len(history)-1 || was.Crashed && !history[last].Crashed)
 }
 
 // lacksHistory recognizes the rejection of status.history by the CRD of an earlier release.

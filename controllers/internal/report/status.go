@@ -29,10 +29,10 @@ func (r *Reporter) applyStatus(
 		}
 	}
 	derived = mem.storable(app, derived)
-	// New revisions alone cause no write, so that an upgrade of the operator writes nothing. Unless a write is certain, the
-	// status is therefore compared without them.
+	// New revisions and a cleared mark alone cause no write, so that an upgrade or a restart of the operator writes nothing.
+	// Unless a write is certain, the status is therefore compared without them.
 	isAlone, compared := record.HasStatusAlone(app), derived
-	if addsRevisions(app.Status.History, derived.History) && (!isAlone || priorityOf(&app.Status, derived) != pace.Required) {
+	if canWait(app.Status.History, derived.History) && (!isAlone || priorityOf(&app.Status, derived) != pace.Required) {
 		compared = withHistory(derived, app.Status.History)
 	}
 	now := r.Clock.Now()

@@ -7,6 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -22,7 +23,8 @@ const (
 	maxRevisions = 10
 	// maxImage bounds the image of a revision, in bytes.
 	maxImage = 1024
-	// crashWindow is how long after its rollout a crash loop counts against a revision.
+	// crashWindow is how long after its rollout a failure counts against a revision, and how long it must then be Ready to
+	// lose the mark.
 	crashWindow = 10 * time.Minute
 	// revisionAnnotation is where the Deployment controller records the number of the current revision.
 	revisionAnnotation = "deployment.kubernetes.io/revision"
@@ -45,6 +47,7 @@ func (h *History) Observe(app *v1alpha1.Application, results []*outcome.Result, 
 	if !h.isLoaded {
 		*h = History{isLoaded: true, revisions: app.Status.History, applied: max(app.Status.ObservedGeneration, 0)}
 	}
+	h.clearMark(&app.Status, now)
 	result := resultOf(results, desired.DeploymentKind, app.Name)
 	live, exists := result.Live.(*appsv1.Deployment)
 	switch {
@@ -100,16 +103,44 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 	})
 }
 
-// MarkCrash records that a container of a Deployment keeps exiting, and returns the new value of status.history. It marks the
-// current revision if that has rolled out recently, and no pod of another revision is left to be the cause.
+// Markable returns the number of the revision that MarkCrash would mark, or 0. That is the current revision of the Deployment,
+// which may be nil, if it has rolled out recently, has no mark, and no pod of another revision is left to be the cause.
+func (h *History) Markable(deployment *appsv1.Deployment, now time.Time) int64 {
+	if deployment == nil || len(h.revisions) == 0 {
+		return 0
+	}
+	last, status := h.revisions[len(h.revisions)-1], &deployment.Status
+	if last.Crashed || strconv.FormatInt(last.Number, 10) != deployment.Annotations[revisionAnnotation] ||
+		status.Replicas > status.UpdatedReplicas || now.Sub(last.Time.Time) > crashWindow {
+		return 0
+	}
+	return last.Number
+}
+
+// MarkCrash records that the pods of a Deployment have stopped serving, and returns the new value of status.history.
 func (h *History) MarkCrash(deployment *appsv1.Deployment, now time.Time) []v1alpha1.Revision {
-	last := len(h.revisions) - 1
-	if last >= 0 && strconv.FormatInt(h.revisions[last].Number, 10) == deployment.Annotations[revisionAnnotation] &&
-		podhealth.RolloutOf(deployment).Replaced && now.Sub(h.revisions[last].Time.Time) <= crashWindow {
-		h.revisions = slices.Clone(h.revisions)
-		h.revisions[last].Crashed = true
+	if h.Markable(deployment, now) != 0 {
+		h.setMark(true)
 	}
 	return h.revisions
+}
+
+// clearMark removes the mark of the latest revision if the stored status shows that it has since been Ready, with pods, for
+// crashWindow. The failure may have been that of a dependency. The change waits for the next status write.
+func (h *History) clearMark(stored *v1alpha1.ApplicationStatus, now time.Time) {
+	if len(h.revisions) == 0 || stored.DeploymentStatus == nil || stored.DeploymentStatus.AvailableReplicas == 0 {
+		return
+	}
+	last, ready := h.revisions[len(h.revisions)-1], meta.FindStatusCondition(stored.Conditions, v1alpha1.ConditionReady)
+	if last.Crashed && ready != nil && ready.Status == metav1.ConditionTrue &&
+		now.Sub(ready.LastTransitionTime.Time) >= crashWindow && now.Sub(last.Time.Time) >= crashWindow {
+		h.setMark(false)
+	}
+}
+
+func (h *History) setMark(crashed bool) {
+	h.revisions = slices.Clone(h.revisions)
+	h.revisions[len(h.revisions)-1].Crashed = crashed
 }
 
 // mainImage returns the image of the main container. If the spec has just renamed that container, it is the first one.

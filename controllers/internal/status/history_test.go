@@ -106,3 +106,28 @@ func TestCrashMarksOnlyARevisionThatHasJustRolledOut(t *testing.T) {
 		}
 	}
 }
+
+func TestMarkIsClearedOnceTheRevisionHasBeenReadyForTenMinutes(t *testing.T) {
+	for name, c := range map[string]struct {
+		ready     metav1.ConditionStatus
+		age       time.Duration
+		available int32
+		isCleared bool
+	}{
+		"ready for ten minutes":   {metav1.ConditionTrue, crashWindow, 1, true},
+		"ready for less":          {metav1.ConditionTrue, crashWindow - time.Second, 1, false},
+		"unready for ten minutes": {metav1.ConditionFalse, crashWindow, 1, false},
+		"scaled to zero":          {metav1.ConditionTrue, crashWindow, 0, false},
+	} {
+		app, rolledOut := fixture.App(), metav1.NewTime(fixture.Start.Add(-time.Hour))
+		app.Status = v1alpha1.ApplicationStatus{
+			History:          []v1alpha1.Revision{{Number: 1, Time: rolledOut, Crashed: true}, {Number: 2, Time: rolledOut, Crashed: true}},
+			DeploymentStatus: &appsv1.DeploymentStatus{AvailableReplicas: c.available},
+			Conditions:       []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: c.ready, LastTransitionTime: metav1.NewTime(fixture.Start.Add(-c.age))}},
+		}
+		got := new(History).Observe(app, []*outcome.Result{{Kind: "Deployment", Name: app.Name, ReadFailed: true}}, fixture.Start)
+		if !got[0].Crashed || got[1].Crashed == c.isCleared || !app.Status.History[1].Crashed {
+			t.Errorf("%s: got %+v from %+v", name, got, app.Status.History)
+		}
+	}
+}

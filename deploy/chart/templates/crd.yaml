@@ -6417,8 +6417,9 @@ spec:
                   properties:
                     crashed:
                       description: |-
-                        crashed is true if a container of the revision kept exiting within ten minutes of that time. By default, a rollback
-                        does not return to such a revision.
+                        crashed is true if the revision stopped serving within ten minutes of that time: a container restarted twice, or most
+                        pods lost their readiness for 30 seconds or repeatedly. By default, a rollback does not return to such a revision.
+                        Once the revision has been Ready for ten minutes, the next write of the status removes the field.
                       type: boolean
                     generation:
                       description: generation is the Application's metadata.generation when the revision first rolled
