@@ -31,10 +31,11 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 volumes, labels and annotations. Unlike "kubectl rollout undo", this causes no conflict with the operator.
 
 The default is the newest revision that has rolled out and differs from the spec, or else, with a warning, one that is older than
-status.history. It is never one whose pods are failing or crashed early, or whose rollout stalled. Values that admission added and fields
+status.history. It is never one whose pods are failing or stopped serving early, or whose rollout stalled. Values that admission added and fields
 that only other managers own are skipped. The command shows status.history, previews the change, and asks for confirmation.
 It exits with 1 if there is no such revision, if no spec can express it, or if a working port of the Service would lose its pods.
-Without --to-revision, it also does if the revision needs a ServiceAccount, ConfigMap, Secret or claim that was deleted.
+Without --to-revision, it also does if the revision needs a ServiceAccount, ConfigMap, Secret, claim, PriorityClass or RuntimeClass
+that was deleted.
 The next apply of your file, client-side or server-side, undoes the rollback.
 
 For related tasks, use kubectl on the Deployment:

@@ -65,9 +65,13 @@ the current generation is ignored.
 
 --rollback-on-failure rolls an Application back, without confirmation, if the pods of this release fail or time out. It never does so
 for a conflict, a route, a load balancer, a newer release, a revision that had rolled out before, or one that has rolled out and whose
-containers are not failing. It passes a release only once its pods have been ready for a minute (--stable-for); if the rollout is
-complete and no container is failing, --timeout ends that default period with success. The third restart of a container that is still
-failing ends the release at once, if its pod has been ready or has displaced old pods. --stable-for=0 turns both rules off.`,
+containers are not failing. It adds these rules, which --stable-for=0 turns off. "Most" means more than half of the desired replicas.
+  - The release passes once its pods have been ready, without a restart, for --stable-for. The default is a minute, or as long as a
+    liveness probe needs to restart its container, unless that takes over five minutes. An eviction begins the period again.
+  - It fails at once if most pods have lost their readiness or restarted three times, if most have been unready for a minute after
+    they were ready, or at the third restart of a failing container whose pod has been ready or has displaced old pods.
+  - --timeout ends the default period with success, unless a container is failing or most pods have lost their readiness or restarted
+    twice. After two evictions the release fails too, but is not rolled back.`,
 		Example: `  # Release, and return to the last working revision if the new pods fail
   kubectl apply -f app.yaml && kubectl application wait -f app.yaml --rollback-on-failure
 
@@ -97,7 +101,7 @@ failing ends the release at once, if its pod has been ready or has displaced old
 	cmd.Flags().BoolVar(&o.rollbackOnFailure, "rollback-on-failure", false,
 		"If the pods of the release fail or time out, roll back, wait up to --timeout again for the old pods, and exit with 1.")
 	cmd.Flags().DurationVar(&o.stableFor, stableForFlag, 0,
-		"How long the new pods must have been ready without a restart. Default: 1m with --rollback-on-failure, otherwise 0.")
+		"How long the new pods must have been ready without a restart. Default with --rollback-on-failure: 1m, or up to 5m for a liveness probe; otherwise 0.")
 	cli.CompleteNothing(cmd, stableForFlag)
 	cmd.Flags().BoolVar(&o.awaitSync, "await-sync", false,
 		"First wait until the spec contains the values of --filename, for instance because Flux or Argo CD applies the file.")

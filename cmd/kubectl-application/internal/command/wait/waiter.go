@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -214,9 +215,9 @@ func (w *waiter) warn(readings map[*target]reading) {
 		if apierrors.IsForbidden(s.PodsErr) && w.isNew("pods") {
 			fmt.Fprintf(w.factory.ErrOut, "Warning: restarts cannot be checked, and pod failures may not be shown: %v\n", s.PodsErr)
 		}
-		if !w.awaitSync && s.App.Spec.Image == t.tracker.Image && t.tracker.DiffersFromFile(s) && w.isNew("file "+t.String()) {
-			fmt.Fprintf(w.factory.ErrOut, "Warning: the spec of %s differs from the file, so the result may be that of another release. "+
-				"Apply the file first, or pass --await-sync.\n", t)
+		if path := t.tracker.FileDifference(s); path != "" && !w.awaitSync && s.App.Spec.Image == t.tracker.Image && w.isNew("file "+t.String()) {
+			fmt.Fprintf(w.factory.ErrOut, "Warning: the spec of %s differs from the file at %s, so the result may be that of another release. "+
+				"Apply the file first, or pass --await-sync.\n", t, printable.Text(path))
 		}
 		if rollout.IsAvailableAtStart(s) && w.isNew("probe "+t.String()) {
 			availableAtStart = append(availableAtStart, t.Namespace+"/"+t.Name)

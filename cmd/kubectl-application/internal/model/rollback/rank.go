@@ -25,7 +25,7 @@ const (
 	Unknown
 	// Incomplete means that the revision never started, or stalled halfway. Only --to-revision restores it.
 	Incomplete
-	// Crashed means that a container kept exiting soon after the rollout. Only --to-revision restores it.
+	// Crashed means that the pods stopped serving soon after the rollout. Only --to-revision restores it.
 	Crashed
 	// Failing means that the revision's pods are failing now, even if it has served. Only --to-revision restores it.
 	Failing
@@ -82,7 +82,7 @@ func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 	switch {
 	case isFailing(s, rs):
 		return Failing
-	case entry.Crashed && (!runsAll || s.PodsErr != nil): // otherwise its pods show that it has recovered
+	case entry.Crashed && (!runsAll || !hasRecovered(s, rs)):
 		return Crashed
 	case isRecorded:
 		return Served
@@ -100,34 +100,38 @@ func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 
 func hasAvailablePods(rs *appsv1.ReplicaSet) bool { return rs.Status.AvailableReplicas > 0 }
 
-// isFailing reports whether a ReplicaSet has more pods with a failing container than healthy ones. Thus neither one bad pod
+// isFailing reports whether a ReplicaSet has more pods with a failing container than other ready ones. Thus neither one bad pod
 // among many, nor a lost or full node, counts against a revision. If its pods cannot be listed, its status decides.
 func isFailing(s *state.State, rs *appsv1.ReplicaSet) bool {
 	if s.PodsErr != nil {
 		return rs.Status.Replicas > 0 && rs.Status.ReadyReplicas == 0
 	}
 	balance := 0
-	for i := range s.Pods {
-		if pod := &s.Pods[i]; metav1.IsControlledBy(pod, rs) && pod.DeletionTimestamp == nil && !podhealth.HasEnded(pod) {
-			balance += healthOf(pod, s.PodsReadAt)
+	for _, pod := range activePods(s, rs) {
+		if podhealth.IsFailing(pod, s.PodsReadAt) {
+			balance--
+		} else if state.ReadyCondition(pod).Status == corev1.ConditionTrue {
+			balance++
 		}
 	}
 	return balance < 0
 }
 
-// healthOf returns -1 for a pod with a failing container, 1 for a healthy pod, and 0 for any other, such as one that is starting.
-func healthOf(pod *corev1.Pod, now time.Time) int {
-	findings := podhealth.Inspect(pod, now)
-	switch {
-	case slices.ContainsFunc(findings, func(f podhealth.Finding) bool {
-		// A container in a crash loop is ready between its exits.
-		return f.Container != nil && (f.Failing || f.Summary != "" && state.IsEarlyExit(f.Exit))
-	}):
-		return -1
-	case slices.ContainsFunc(findings, func(f podhealth.Finding) bool { return f.Summary != "" }):
-		return 0
-	case slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue }):
-		return 1
+// hasRecovered reports whether all pods of a ReplicaSet have been ready for a minute, and none is between two crashes.
+func hasRecovered(s *state.State, rs *appsv1.ReplicaSet) bool {
+	pods := activePods(s, rs)
+	return s.PodsErr == nil && len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+		ready := state.ReadyCondition(pod)
+		return ready.Status != corev1.ConditionTrue || s.PodsReadAt.Sub(ready.LastTransitionTime.Time) < time.Minute || podhealth.IsFailing(pod, s.PodsReadAt)
+	})
+}
+
+// activePods returns the pods of a ReplicaSet that have not ended, and are not being deleted.
+func activePods(s *state.State, rs *appsv1.ReplicaSet) (pods []*corev1.Pod) {
+	for i := range s.Pods {
+		if pod := &s.Pods[i]; metav1.IsControlledBy(pod, rs) && pod.DeletionTimestamp == nil && !podhealth.HasEnded(pod) {
+			pods = append(pods, pod)
+		}
 	}
-	return 0
+	return pods
 }

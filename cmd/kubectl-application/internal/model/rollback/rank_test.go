@@ -20,6 +20,8 @@ import (
 func TestRankPrefersRevisionsThatServedAndOmitsBadOnes(t *testing.T) {
 	now := time.Now()
 	healthy := corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
+	justReady := podstatuses.Load("one-restart-then-healthy", now.Add(-59*time.Second))
+	justReady.ContainerStatuses = nil
 	pending := corev1.PodStatus{Phase: corev1.PodPending}
 	unpullable := corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{
 		{Name: "app", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff"}}},
@@ -46,6 +48,7 @@ func TestRankPrefersRevisionsThatServedAndOmitsBadOnes(t *testing.T) {
 		"image deleted after the rollout":     {history: []int64{1, 2}, pods: pods{1: {unpullable, pending}}, want: []int64{1}},
 		"crash before an automatic rollback":  {history: []int64{1, 2, 3}, crashed: 2, pods: pods{2: {healthy, healthy}}, want: []int64{3, 1}},
 		"crash, and pods that have recovered": {history: []int64{1, 2}, crashed: 2, pods: pods{1: {healthy, healthy}}, want: []int64{2, 1}},
+		"crash, and a pod that is just ready": {history: []int64{1, 2}, crashed: 2, pods: pods{1: {healthy, justReady}}, want: []int64{1}},
 		"one bad pod beside a healthy one":    {history: []int64{1, 2}, pods: pods{1: {unpullable, healthy}}, want: []int64{2, 1}},
 		"pods that wait for a node":           {history: []int64{1, 2}, pods: pods{1: {pending, pending}}, want: []int64{2, 1}},
 		"unready pods that cannot be read":    {history: []int64{1, 2}, pods: pods{1: {unpullable}}, isForbidden: true, want: []int64{1}},

@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,9 +23,18 @@ const (
 	configMapKind = "ConfigMap"
 	secretKind    = "Secret"
 	claimKind     = "PersistentVolumeClaim"
+
+	priorityClassKind = "PriorityClass"
+	runtimeClassKind  = "RuntimeClass"
 )
 
-// reference names an object of the core API group, in the namespace of the pods.
+// clusterKinds has the group and version of the kinds without a namespace. All other kinds are in the core API group.
+var clusterKinds = map[string]schema.GroupVersion{
+	priorityClassKind: {Group: "scheduling.k8s.io", Version: "v1"},
+	runtimeClassKind:  {Group: "node.k8s.io", Version: "v1"},
+}
+
+// reference names an object in the namespace of the pods, or one of clusterKinds.
 type reference struct{ kind, name string }
 
 func (r reference) String() string { return r.kind + " " + printable.Text(r.name) }
@@ -42,9 +52,13 @@ func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, 
 	}
 	var missing, forbidden []string
 	for _, r := range referencesOf(&restored.Spec.Template.Spec) {
+		version, key := corev1.SchemeGroupVersion, client.ObjectKey{Namespace: p.State.App.Namespace, Name: r.name}
+		if other, isClusterScoped := clusterKinds[r.kind]; isClusterScoped {
+			version, key.Namespace = other, ""
+		}
 		object := &metav1.PartialObjectMetadata{}
-		object.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(r.kind))
-		switch err := c.Get(ctx, client.ObjectKey{Namespace: p.State.App.Namespace, Name: r.name}, object); {
+		object.SetGroupVersionKind(version.WithKind(r.kind))
+		switch err := c.Get(ctx, key, object); {
 		case apierrors.IsNotFound(err), err == nil && r.kind == claimKind && object.DeletionTimestamp != nil: // no new pod gets such a claim
 			missing = append(missing, r.String())
 		case apierrors.IsForbidden(err):
@@ -94,6 +108,8 @@ func referencesOf(pod *corev1.PodSpec) []reference {
 	if pod.ServiceAccountName != "default" {
 		r.add("ServiceAccount", pod.ServiceAccountName, nil)
 	}
+	r.add(priorityClassKind, pod.PriorityClassName, nil)
+	r.add(runtimeClassKind, ptr.Deref(pod.RuntimeClassName, ""), nil)
 	containers := slices.Concat(pod.InitContainers, pod.Containers)
 	for i := range containers {
 		r.addVariables(&containers[i])

@@ -40,18 +40,20 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 		return errors.New("its Deployment has no ReplicaSet for this release")
 	}
 	pods := activeOf(newPods(s))
-	isCrashing := s.PodsErr == nil && t.hasCrashing(pods, now)
+	hasStopped := v.hasLapsed || s.PodsErr == nil && t.hasCrashing(pods, now)
 	switch {
+	case !hasStopped && v.hasEvictions && !hasUnready(pods, now):
+		return errors.New("its pods were evicted, and their nodes may be the cause")
 	case len(s.ReplicaSets) == 1:
 		return errors.New("its Deployment has no earlier revision to return to")
-	case !isCrashing && current.Status.AvailableReplicas >= ptr.Deref(s.Deployment.Spec.Replicas, 1):
+	case !hasStopped && current.Status.AvailableReplicas >= ptr.Deref(s.Deployment.Spec.Replicas, 1):
 		return errors.New("the pods of this release are available")
-	case !isCrashing && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && state.CurrentCondition(s.App, v1alpha1.ConditionStalled) == nil:
+	case !hasStopped && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && state.CurrentCondition(s.App, v1alpha1.ConditionStalled) == nil:
 		return errors.New("no pod has failed, and --timeout=0 gave the rollout no time")
 	}
 	hasRolledOut, err := t.checkAge(s, current)
 	switch {
-	case err != nil, !hasRolledOut && t.watched == nil, isCrashing, hasUnready(pods, now):
+	case err != nil, !hasRolledOut && t.watched == nil, hasStopped, hasUnready(pods, now):
 		return err
 	case current.Status.AvailableReplicas > 0:
 		return fmt.Errorf("revision %d has rolled out, and only additional pods are missing", revision.Number(current))

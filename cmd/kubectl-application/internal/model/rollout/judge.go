@@ -39,11 +39,11 @@ type Release struct {
 	// PodsFirst postpones the failure for a rejected route until the pods have rolled out, so that the route does not
 	// prevent the rollback of failing pods.
 	PodsFirst bool
-	// StableFor is how long the new pods must have been ready without a restart. If IsStableForDefault is set, the
-	// timeout ends that period with success.
+	// StableFor is how long the new pods must have been ready without a restart. If IsStableForDefault is set, a slow
+	// liveness probe prolongs that period, and the timeout ends it with success unless the pods keep failing.
 	StableFor          time.Duration
 	IsStableForDefault bool
-	// FailFast fails the release as soon as a new container is clearly in a crash loop.
+	// FailFast fails the release as soon as it is clear that the new pods do not keep serving.
 	FailFast bool
 }
 
@@ -92,6 +92,10 @@ type Verdict struct {
 
 	// isAboutPods is set if the spec has reached the Deployment, and the verdict is due to its pods.
 	isAboutPods bool
+	// hasLapsed is set if most pods have stopped serving, even if they are ready at the moment.
+	hasLapsed bool
+	// hasEvictions is set if the timeout has passed, and evictions have kept the pods from staying up.
+	hasEvictions bool
 }
 
 func fail(message string, next ...string) Verdict {

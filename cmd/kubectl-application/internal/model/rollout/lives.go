@@ -7,50 +7,115 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// life is the observed past of a pod.
+// life is the observed past of a pod. Its times are those of the local clock, except for changedAt.
 type life struct {
-	// readyAt is the time, by its node's clock, at which the pod last became ready. seenAt is when that was
-	// first observed.
-	readyAt, seenAt time.Time
-	isReady         bool
-	// wasReady is set once the pod is known to have been ready.
+	// readAt is the time of the last observation. isReady, changedAt and restarts are the pod's condition Ready, the time of
+	// that condition's last transition, and the sum of its restart counts at that observation.
+	readAt    time.Time
+	isReady   bool
+	changedAt time.Time
+	restarts  int32
+
+	// wasReady is set once the pod is known to have been ready. readyAt is when it last became ready.
 	wasReady bool
+	readyAt  time.Time
 	// restartsToReady is the number of restarts before the pod first became ready, or -1 if that was not observed.
 	restartsToReady int32
+	// lapses counts how often the pod has lost its readiness, or has restarted after it was ready. A loss of readiness and
+	// the restart that follows it count once. A disruption, such as a reboot, does not count.
+	lapses int32
+	// unreadyAt is when the pod lost its readiness. It is zero if the pod is ready, or has restarted since.
+	unreadyAt time.Time
+	// isOldEviction is set if the pod had been evicted long before the wait.
+	isOldEviction bool
 }
 
-// lives has the life of each pod of a Deployment.
+// lives has the life of each pod of a Deployment. It is nil before the first observation.
 type lives map[types.UID]life
 
 // next returns the lives after another observation of the pods.
 func (all lives) next(pods []corev1.Pod, now time.Time) lives {
 	after := lives{}
-	for n := range pods {
-		pod := &pods[n]
+	for i := range pods {
+		pod := &pods[i]
 		l, isKnown := all[pod.UID]
-		var ready corev1.PodCondition
-		if i := slices.IndexFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady }); i >= 0 {
-			ready = pod.Status.Conditions[i]
-		}
-		isReady, changed := ready.Status == corev1.ConditionTrue, ready.LastTransitionTime.Time
-		switch {
+		switch ready := state.ReadyCondition(pod); {
+		case all == nil:
+			l = firstSight(pod, now)
 		case !isKnown:
 			l.restartsToReady = -1
-		case isReady && !l.wasReady:
+			l.countLapses(pod, now)
+		case ready.Status == corev1.ConditionTrue && !l.wasReady:
 			l.restartsToReady = restartsOf(pod)
+		default:
+			l.countLapses(pod, now)
 		}
-		if isReady && (!l.isReady || !changed.Equal(l.readyAt)) {
-			l.readyAt, l.seenAt = changed, now
-		}
-		// The condition of a pod that was never ready is as old as the pod.
-		hasChanged := pod.Status.StartTime != nil && changed.Sub(pod.Status.StartTime.Time) > clockSkew
-		l.isReady, l.wasReady = isReady, l.wasReady || isReady || hasChanged
+		l.record(pod, now)
 		after[pod.UID] = l
 	}
 	return after
+}
+
+// firstSight returns the life of a pod at the first read, when only the node's clock can date its past.
+func firstSight(pod *corev1.Pod, now time.Time) life {
+	l := life{restartsToReady: -1, isOldEviction: isEvicted(pod) && podhealth.Inspect(pod, now)[0].Summary == ""}
+	if lost := podhealth.UnreadySince(pod); !lost.IsZero() && !hasRestartedSince(pod, lost) {
+		l.unreadyAt = slices.MinFunc([]time.Time{lost.Add(clockSkew), now}, time.Time.Compare)
+	}
+	return l
+}
+
+// hasRestartedSince reports whether a container has started again since a time of the pod's node.
+func hasRestartedSince(pod *corev1.Pod, at time.Time) bool {
+	return slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool {
+		return c.RestartCount > 0 && c.State.Running != nil && c.State.Running.StartedAt.Add(clockSkew).After(at)
+	})
+}
+
+// countLapses adds the lapses since the last observation.
+func (l *life) countLapses(pod *corev1.Pod, now time.Time) {
+	ready, restarts := state.ReadyCondition(pod), restartsOf(pod)-l.restarts
+	isReady, hasChanged := ready.Status == corev1.ConditionTrue, !ready.LastTransitionTime.Time.Equal(l.changedAt)
+	// A pod can also lose and regain its readiness between two reads, or the other way round.
+	hasLostReadiness := l.isReady && (!isReady || hasChanged) || !l.isReady && hasChanged && !podhealth.UnreadySince(pod).IsZero()
+	switch {
+	case podhealth.IsDisrupted(pod):
+		l.unreadyAt = time.Time{}
+		return
+	case hasLostReadiness:
+		l.lapses, l.unreadyAt = l.lapses+1, now
+	case !l.wasReady:
+		return
+	}
+	if restarts > 0 && l.wasReady {
+		if l.lapses += restarts; !l.unreadyAt.IsZero() {
+			l.lapses--
+		}
+	}
+	if restarts > 0 || isReady {
+		l.unreadyAt = time.Time{}
+	}
+}
+
+// record stores the present state of a pod.
+func (l *life) record(pod *corev1.Pod, now time.Time) {
+	ready := state.ReadyCondition(pod)
+	isReady, changedAt := ready.Status == corev1.ConditionTrue, ready.LastTransitionTime.Time
+	if isReady && (!l.isReady || !changedAt.Equal(l.changedAt)) {
+		// A node's clock may be wrong in either direction, so the observations bound its time.
+		switch l.readyAt = changedAt; {
+		case changedAt.IsZero(), changedAt.After(now):
+			l.readyAt = now
+		case l.lapses > 0 && changedAt.Before(l.readAt):
+			l.readyAt = l.readAt
+		}
+	}
+	l.wasReady = l.wasReady || isReady || !podhealth.UnreadySince(pod).IsZero()
+	l.readAt, l.isReady, l.changedAt, l.restarts = now, isReady, changedAt, restartsOf(pod)
 }
 
 func restartsOf(pod *corev1.Pod) (restarts int32) {
@@ -60,14 +125,14 @@ func restartsOf(pod *corev1.Pod) (restarts int32) {
 	return restarts
 }
 
-// upSince returns since when a ready pod has been ready without a restart. A node's clock may be ahead, so the result
-// is never later than the observation.
+// isEvicted reports whether the kubelet has evicted a pod. A drain deletes the pod instead.
+func isEvicted(pod *corev1.Pod) bool {
+	return podhealth.HasEnded(pod) && pod.Status.Reason == "Evicted"
+}
+
+// upSince returns since when a ready pod has been ready without a restart.
 func (t *Tracker) upSince(pod *corev1.Pod, now time.Time) time.Time {
-	l := t.lives[pod.UID]
-	since := l.readyAt
-	if since.IsZero() || since.After(l.seenAt) {
-		since = l.seenAt
-	}
+	since := t.lives[pod.UID].readyAt
 	for _, container := range containersOf(pod) {
 		if at := t.restarts[containerKey{pod.UID, container.Name}].restartTime(&container, now); at.After(since) {
 			since = at
@@ -76,15 +141,12 @@ func (t *Tracker) upSince(pod *corev1.Pod, now time.Time) time.Time {
 	return since
 }
 
-// isCrashing reports whether a container has exited, and has not recovered. It has recovered once it has outlived its
-// previous run, twice over if it has restarted more than once, or once it has made its pod ready for the first time.
-func (t *Tracker) isCrashing(pod *corev1.Pod, container *corev1.ContainerStatus, now time.Time) bool {
+// isRecovering reports whether a container has exited, and has not been seen to recover. It has recovered once it has outlived
+// its previous run, twice over if it has restarted more than once, or once it has made its pod ready for the first time.
+func (t *Tracker) isRecovering(pod *corev1.Pod, container *corev1.ContainerStatus, now time.Time) bool {
 	running, last := container.State.Running, container.LastTerminationState.Terminated
-	switch {
-	case isAboutToRestart(container):
-		return true
-	case running == nil, !state.IsEarlyExit(last), t.lives[pod.UID].restartsToReady == restartsOf(pod):
-		return false
+	if running == nil || last == nil || t.lives[pod.UID].restartsToReady == restartsOf(pod) {
+		return isAboutToRestart(container)
 	}
 	started, lifetime := running.StartedAt.Time, last.FinishedAt.Sub(last.StartedAt.Time)
 	if seen := t.restarts[containerKey{pod.UID, container.Name}]; seen.hasRisen {
@@ -93,17 +155,21 @@ func (t *Tracker) isCrashing(pod *corev1.Pod, container *corev1.ContainerStatus,
 	return now.Sub(started) <= lifetime*time.Duration(min(container.RestartCount, 2))
 }
 
-// hasCrashing reports whether one of the pods has a container that is crashing.
+// hasCrashing reports whether one of the pods is failing because of an exit from which it has not recovered.
 func (t *Tracker) hasCrashing(pods []*corev1.Pod, now time.Time) bool {
-	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
-		return slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool { return t.isCrashing(pod, &c, now) })
+	return hasFailing(pods, now, func(pod *corev1.Pod, c *corev1.ContainerStatus) bool { return t.isRecovering(pod, c, now) })
+}
+
+// hasUnready reports whether one of the pods is failing with a container that has started, and is not ready.
+func hasUnready(pods []*corev1.Pod, now time.Time) bool {
+	return hasFailing(pods, now, func(_ *corev1.Pod, c *corev1.ContainerStatus) bool {
+		return !c.Ready && (c.State.Running != nil || c.RestartCount > 0)
 	})
 }
 
-// hasUnready reports whether one of the pods has a container that is not ready, and has restarted or had time to start.
-func hasUnready(pods []*corev1.Pod, now time.Time) bool {
+// hasFailing reports whether one of the pods is failing, and has a container that matches.
+func hasFailing(pods []*corev1.Pod, now time.Time, matches func(*corev1.Pod, *corev1.ContainerStatus) bool) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
-		return state.FailsProbe(pod, now) ||
-			slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool { return !c.Ready && c.RestartCount > 0 })
+		return podhealth.IsFailing(pod, now) && slices.ContainsFunc(containersOf(pod), func(c corev1.ContainerStatus) bool { return matches(pod, &c) })
 	})
 }

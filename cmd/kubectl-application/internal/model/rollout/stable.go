@@ -11,14 +11,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/applyconfigs/podhealth"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// maxRestarts is the restart of a container at which a release with FailFast ends.
-const maxRestarts = 3
-
-// watch holds back the success of a release until the pods of its rollout have been up for StableFor. Pods that are
+// watch holds back the success of a release until the pods of its rollout have been up for their period. Pods that are
 // added later, as by an autoscaler, neither prolong nor fail that period. The pods are the active ones of the release.
 func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	if t.StableFor == 0 || o.podsUnknown {
@@ -27,7 +22,15 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	isUnwatched := func(pod *corev1.Pod) bool { return !t.watched.Has(pod.UID) }
 	watched := slices.DeleteFunc(slices.Clone(pods), isUnwatched)
 	if len(watched) == 0 && v.Outcome == Succeeded {
-		t.watched = podsOfRollout(pods, podhealth.RolloutOf(o.deployment).CompletedAt)
+		// The Deployment may still count pods that are gone.
+		if (t.watched != nil || t.evicted.Len() > 0) && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1)) {
+			return Verdict{Message: "waiting until the missing pods are replaced", isAboutPods: true}
+		}
+		completed := podhealth.RolloutOf(o.deployment).CompletedAt
+		if t.evicted.Len() > 0 {
+			completed = time.Time{} // the replacements are watched too
+		}
+		t.watched = podsOfRollout(pods, completed)
 		watched = slices.DeleteFunc(slices.Clone(pods), isUnwatched)
 	}
 	lacksOnlyLaterPods := v.Outcome == Pending && v.isAboutPods && blocker(o.app) == nil && o.restart == nil && !t.hasCrashing(pods, o.now)
@@ -35,26 +38,38 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 		return v
 	}
 
-	var since time.Time
-	for _, pod := range watched {
+	if i := slices.IndexFunc(watched, func(pod *corev1.Pod) bool { return !t.lives[pod.UID].isReady }); i >= 0 {
+		return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", watched[i].Name) + counts(o.deployment), isAboutPods: true}
+	}
+	since, _ := t.allUpSince(watched, o.now)
+	p := t.period(watched)
+	v = success(o)
+	v.Message += p.caveat
+	switch due := since.Add(p.length); {
+	case !o.now.Before(due):
+		return v
+	case t.IsStableForDefault && !o.now.Before(t.Deadline()) &&
+		!t.hasCrashing(pods, o.now) && !t.keepsLapsing(o, pods) && t.evicted.Len() < evictionsAtTimeout:
+		v.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s%s",
+			o.now.Sub(since).Truncate(time.Second), p.length, t.interruptions(pods))
+		return v
+	default:
+		return Verdict{Message: fmt.Sprintf("waiting until the new pods have been ready for %s%s", p.length, p.reason), Due: due, isAboutPods: true}
+	}
+}
+
+// allUpSince returns since when all of the pods have been ready without a restart or an eviction, if all are ready.
+func (t *Tracker) allUpSince(pods []*corev1.Pod, now time.Time) (since time.Time, areReady bool) {
+	since = t.evictedAt
+	for _, pod := range pods {
 		if !t.lives[pod.UID].isReady {
-			return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", pod.Name) + counts(o.deployment), isAboutPods: true}
+			return time.Time{}, false
 		}
-		if up := t.upSince(pod, o.now); up.After(since) {
+		if up := t.upSince(pod, now); up.After(since) {
 			since = up
 		}
 	}
-	v = success(o)
-	switch due := since.Add(t.StableFor); {
-	case !o.now.Before(due):
-		return v
-	case t.IsStableForDefault && !o.now.Before(t.Deadline()) && !t.hasCrashing(pods, o.now):
-		v.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s",
-			o.now.Sub(since).Truncate(time.Second), t.StableFor)
-		return v
-	default:
-		return Verdict{Message: fmt.Sprintf("waiting until the new pods have been ready for %s", t.StableFor), Due: due, isAboutPods: true}
-	}
+	return since, true
 }
 
 // podsOfRollout returns the pods that existed when the rollout was completed, or all pods if none of those is left.
@@ -69,35 +84,4 @@ func podsOfRollout(pods []*corev1.Pod, completed time.Time) sets.Set[types.UID] 
 		return early
 	}
 	return all
-}
-
-// failFast turns a pending verdict into a failure once a container is clearly in a crash loop. A container that has
-// never been ready does no harm beside the old pods, and may be waiting for a dependency, so it keeps its time.
-func (t *Tracker) failFast(v Verdict, s *state.State, pods []*corev1.Pod, now time.Time) Verdict {
-	if !t.FailFast || v.Outcome != Pending || !v.isAboutPods {
-		return v
-	}
-	for _, pod := range pods {
-		for _, c := range containersOf(pod) {
-			if c.RestartCount >= maxRestarts && t.isCrashing(pod, &c, now) && (t.lives[pod.UID].wasReady || hasDisplacedOldPods(s)) {
-				message := fmt.Sprintf("container %s of pod %s has restarted %d times, and is still failing", c.Name, pod.Name, c.RestartCount)
-				return Verdict{Outcome: Failed, Message: message, isAboutPods: true}
-			}
-		}
-	}
-	return v
-}
-
-// hasDisplacedOldPods reports whether the rollout has scaled the earlier revisions down below the desired count.
-func hasDisplacedOldPods(s *state.State) bool {
-	current, old := revision.Current(s.Deployment, s.ReplicaSets), int32(0)
-	if current == nil || len(s.ReplicaSets) == 1 {
-		return false
-	}
-	for i := range s.ReplicaSets {
-		if rs := &s.ReplicaSets[i]; rs.UID != current.UID {
-			old += ptr.Deref(rs.Spec.Replicas, rs.Status.Replicas)
-		}
-	}
-	return old < ptr.Deref(s.Deployment.Spec.Replicas, 1)
 }

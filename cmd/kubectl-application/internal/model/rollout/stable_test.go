@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -9,9 +10,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/test/support/podstatuses"
 )
 
 func atSecond(second int) metav1.Time {
@@ -69,6 +72,56 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 				pod.InitContainerStatuses, pod.ContainerStatuses = pod.ContainerStatuses, nil
 			}
 		}
+	}
+	unready := func(since int) edit {
+		return func(s *state.State) { readiness(corev1.ConditionFalse, since)(s); notAvailable(s) }
+	}
+	// flap has the reads of a pod that is ready for 20 seconds, unready for 47, and then ready for the third time.
+	flap := func(others ...edit) (reads []read) {
+		for i, second := range []int{0, 20, 67, 87, 134} {
+			reads = append(reads, read{second, append([]edit{[]edit{ready(second), unready(second)}[i%2]}, others...), Pending, ""})
+		}
+		return reads
+	}
+	twoHealthyPods := func(s *state.State) {
+		healthy := released(ready(0)).Pods[0]
+		s.Deployment.Spec.Replicas = new(int32(3))
+		s.Deployment.Status.Replicas, s.Deployment.Status.UpdatedReplicas, s.ReplicaSets[1].Status.Replicas = 3, 3, 3
+		s.Deployment.Status.AvailableReplicas += 2
+		s.ReplicaSets[1].Status.AvailableReplicas += 2
+		for _, uid := range []types.UID{"second", "third"} {
+			healthy.UID = uid
+			s.Pods = append(s.Pods, healthy)
+		}
+	}
+	// evictions makes the pod the replacement of as many evicted ones.
+	evictions := func(count int) edit {
+		return func(s *state.State) {
+			for n := range count {
+				evicted := *s.Pods[0].DeepCopy()
+				podstatuses.Evict(&evicted.Status)
+				s.Pods = append(s.Pods, evicted)
+				s.Pods[0].UID = types.UID(fmt.Sprint("replacement-", n))
+			}
+		}
+	}
+	notReplaced := func(s *state.State) { s.Pods = s.Pods[1:] }
+	lostNode := func(since int) edit {
+		return func(s *state.State) { unready(since)(s); s.Pods[0].Status.ContainerStatuses[0].Ready = true }
+	}
+	rebooted := func(count int32, since int) edit {
+		return func(s *state.State) {
+			restarted(count, since, 20)(s)
+			s.Pods[0].Status.ContainerStatuses[0].LastTerminationState.Terminated.Reason = "Unknown"
+		}
+	}
+	liveness := func(delay int32) edit {
+		return func(s *state.State) {
+			s.Pods[0].Spec.InitContainers = []corev1.Container{{Name: "side", LivenessProbe: &corev1.Probe{InitialDelaySeconds: delay}}}
+		}
+	}
+	timeout := func(seconds time.Duration) func(*Tracker) {
+		return func(t *Tracker) { t.Timeout = seconds * time.Second }
 	}
 	noPods := func(s *state.State) { s.Pods, s.PodsErr = nil, errors.New("forbidden") }
 	completionOf := func(name string) edit {
@@ -149,6 +202,63 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			{0, []edit{ready(0), restarted(3, 0, 5)}, Pending, "restarted"},
 		}},
 
+		"readiness that flaps": {reads: append(flap(), read{154, []edit{unready(154)}, Failed, "lost their readiness or restarted 3 times"})},
+		"readiness that flaps between the reads": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {5, []edit{ready(4)}, Pending, ""}, {10, []edit{ready(9)}, Pending, ""}, {15, []edit{ready(14)}, Failed, "3 times"},
+		}},
+		"readiness that flaps, and a timeout in a ready moment": {
+			change: timeout(150), reads: append(flap(), read{150, []edit{ready(134)}, Pending, "restarted 2 times"}),
+		},
+		"one loss of readiness, and a timeout in a ready moment": {
+			change: timeout(80), reads: append(flap()[:3], read{80, []edit{ready(67)}, Succeeded, "only 13s instead of 1m0s; a pod has lost its readiness"}),
+		},
+		"one crash, and a timeout after the recovery": {change: timeout(70), reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {5, []edit{unready(5)}, Pending, ""}, {15, []edit{unready(5), restarted(1, 15, 5)}, Pending, ""},
+			{20, []edit{ready(20), restarted(1, 15, 5)}, Pending, ""}, {70, []edit{ready(20), restarted(1, 15, 5)}, Succeeded, "restarted once"},
+		}},
+		"a pod that stays unready": {reads: append(flap()[:2],
+			read{79, []edit{unready(20)}, Pending, ""}, read{80, []edit{unready(20)}, Failed, "unready for 1m0s"})},
+		"a pod that was unready long before the wait": {reads: []read{{30, []edit{unready(-40)}, Failed, "unready for 1m0s"}}},
+		"a slow node clock, and a pod that is briefly unready": {reads: []read{
+			{0, []edit{ready(-50)}, Pending, ""}, {5, []edit{unready(-45)}, Pending, ""}, {30, []edit{unready(-45)}, Pending, ""},
+			{35, []edit{ready(-40)}, Pending, "ready for"}, {90, []edit{ready(-40)}, Succeeded, ""},
+		}},
+		"a slow start after a restart": {reads: append(flap()[:2],
+			read{30, []edit{unready(20), restarted(1, 30, 20)}, Pending, ""}, read{120, []edit{unready(20), restarted(1, 30, 20)}, Pending, ""})},
+		"one flapping pod of three": {reads: append(flap(twoHealthyPods),
+			read{154, []edit{unready(154), twoHealthyPods}, Pending, ""}, read{300, []edit{unready(154), twoHealthyPods}, Pending, ""},
+			read{301, []edit{ready(301), twoHealthyPods}, Pending, ""}, read{361, []edit{ready(301), twoHealthyPods}, Succeeded, ""})},
+		"a node that is lost and reboots": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {10, []edit{lostNode(10)}, Pending, ""}, {100, []edit{lostNode(10)}, Pending, ""},
+			{110, []edit{ready(110), rebooted(1, 110)}, Pending, ""}, {120, []edit{unready(120), rebooted(2, 120)}, Pending, ""},
+			{200, []edit{unready(120), rebooted(2, 120)}, Pending, ""}, {210, []edit{ready(210), rebooted(2, 120)}, Pending, ""},
+			{220, []edit{lostNode(220), rebooted(2, 120)}, Pending, ""}, {230, []edit{ready(230), rebooted(2, 120)}, Pending, ""},
+			{290, []edit{ready(230), rebooted(2, 120)}, Succeeded, ""},
+		}},
+
+		"one eviction": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {50, []edit{ready(0), evictions(1), notReplaced}, Pending, "replaced"},
+			{60, []edit{ready(0), evictions(1)}, Pending, "ready for"}, {110, []edit{ready(0), evictions(1)}, Succeeded, ""},
+		}},
+		"one eviction, and a timeout": {change: timeout(70), reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {50, []edit{ready(50), evictions(1)}, Pending, ""}, {70, []edit{ready(50), evictions(1)}, Succeeded, "was evicted"},
+		}},
+		"two evictions, and a timeout": {change: timeout(70), refusal: "were evicted", reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {20, []edit{ready(20), evictions(1)}, Pending, ""}, {40, []edit{ready(40), evictions(2)}, Pending, ""},
+			{70, []edit{ready(40), evictions(2)}, Pending, "2 pods were evicted from their nodes (Evicted, most recently pod web-1: The node was low"},
+		}},
+
+		"a slow liveness probe": {reads: []read{
+			{0, []edit{ready(0), liveness(60)}, Pending, "ready for 2m0s, because the liveness probe of container side"},
+			{119, []edit{ready(0), liveness(60)}, Pending, ""}, {120, []edit{ready(0), liveness(60)}, Succeeded, ""},
+		}},
+		"a liveness probe that takes over five minutes": {reads: []read{
+			{59, []edit{ready(0), liveness(241)}, Pending, "ready for 1m0s"}, {60, []edit{ready(0), liveness(241)}, Succeeded, "was not awaited"},
+		}},
+		"a slow liveness probe and an explicit period": {
+			change: func(t *Tracker) { t.IsStableForDefault = false }, reads: []read{{60, []edit{ready(0), liveness(60)}, Succeeded, ""}},
+		},
+
 		"the completion of the previous rollout": {reads: []read{
 			{0, []edit{unavailable, completionOf("web-old")}, Pending, ""}, {19, []edit{unavailable, completionOf("web-old")}, Pending, ""},
 			{20, []edit{unavailable, completionOf("web-old")}, Failed, "no progress for 20s"},
@@ -168,6 +278,14 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 				{0, []edit{ready(-60), oldImage}, Pending, "contains the file"}, {5, []edit{ready(-60)}, Pending, "contains the file"},
 				{10, []edit{ready(-60), newEnv}, Succeeded, ""},
 			},
+		},
+		"a file that swaps two arguments": {
+			change: func(t *Tracker) {
+				t.AwaitSync, t.Manifest = true, withSpec(map[string]any{"image": "a:2", "args": []any{"4", "2"}})
+			},
+			reads: []read{{0, []edit{ready(-60), func(s *state.State) {
+				s.Application = withSpec(map[string]any{"image": "a:2", "args": []any{"2", "4"}})
+			}}, Pending, "they differ at .spec.args"}}, refusal: "has not reached",
 		},
 		"a file that is never synced": {
 			change: func(t *Tracker) { t.AwaitSync, t.Manifest = true, withSpec(map[string]any{"image": "a:3"}) },

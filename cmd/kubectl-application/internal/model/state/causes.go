@@ -49,10 +49,15 @@ func (s *State) PodCauses(pods []*corev1.Pod, now time.Time) []PodCause {
 }
 
 func unreadySince(pod *corev1.Pod) time.Time {
+	return cmp.Or(ReadyCondition(pod).LastTransitionTime, pod.CreationTimestamp).Time
+}
+
+// ReadyCondition returns the condition Ready of a pod, or the zero value if it has none.
+func ReadyCondition(pod *corev1.Pod) corev1.PodCondition {
 	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodReady && !c.LastTransitionTime.IsZero() {
-			return c.LastTransitionTime.Time
+		if c.Type == corev1.PodReady {
+			return c
 		}
 	}
-	return pod.CreationTimestamp.Time
+	return corev1.PodCondition{}
 }

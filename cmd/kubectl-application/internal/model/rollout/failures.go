@@ -1,0 +1,146 @@
+package rollout
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// The operator marks a revision as crashed at lower limits than these, so that the mark precedes the rollback.
+const (
+	// maxRestarts, maxLapses and maxUnready end a release with FailFast at once.
+	maxRestarts = 3
+	maxLapses   = 3
+	maxUnready  = time.Minute
+	// lapsesAtTimeout and evictionsAtTimeout fail a release that has not been watched for its whole period.
+	lapsesAtTimeout    = 2
+	evictionsAtTimeout = 2
+)
+
+// failFast turns a verdict into a failure once the pods clearly do not keep serving.
+func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*corev1.Pod) Verdict {
+	if !t.FailFast || v.Outcome == Failed || len(pods) == 0 || o.imageOwners != "" {
+		return v
+	}
+	failure := Verdict{Outcome: Failed, isAboutPods: true}
+	if v.Outcome == Pending && v.isAboutPods {
+		if failure.Message = t.crashLoop(s, pods, o.now); failure.Message != "" {
+			return failure
+		}
+	}
+	switch {
+	case t.most(o.deployment, pods, func(l life) bool { return l.lapses >= maxLapses }):
+		failure.Message = fmt.Sprintf("most of its pods have lost their readiness or restarted %d times", maxLapses)
+	case t.most(o.deployment, pods, func(l life) bool { return !l.unreadyAt.IsZero() && o.now.Sub(l.unreadyAt) >= maxUnready }):
+		failure.Message = fmt.Sprintf("most of its pods were ready, and have now been unready for %s", maxUnready)
+	default:
+		return v
+	}
+	failure.hasLapsed = true
+	return failure
+}
+
+// crashLoop describes a container that is clearly in a crash loop, or returns "". A container that has never been ready does
+// no harm beside the old pods, and may be waiting for a dependency, so it keeps its time.
+func (t *Tracker) crashLoop(s *state.State, pods []*corev1.Pod, now time.Time) string {
+	for _, pod := range pods {
+		for _, c := range containersOf(pod) {
+			if c.RestartCount >= maxRestarts && podhealth.IsFailing(pod, now) && t.isRecovering(pod, &c, now) &&
+				(t.lives[pod.UID].wasReady || hasDisplacedOldPods(s)) {
+				return fmt.Sprintf("container %s of pod %s has restarted %d times, and is still failing", c.Name, pod.Name, c.RestartCount)
+			}
+		}
+	}
+	return ""
+}
+
+// hasDisplacedOldPods reports whether the rollout has scaled the earlier revisions down below the desired count.
+func hasDisplacedOldPods(s *state.State) bool {
+	current, old := revision.Current(s.Deployment, s.ReplicaSets), int32(0)
+	if current == nil || len(s.ReplicaSets) == 1 {
+		return false
+	}
+	for i := range s.ReplicaSets {
+		if rs := &s.ReplicaSets[i]; rs.UID != current.UID {
+			old += ptr.Deref(rs.Spec.Replicas, rs.Status.Replicas)
+		}
+	}
+	return old < ptr.Deref(s.Deployment.Spec.Replicas, 1)
+}
+
+// most reports whether the lives of more than half of a Deployment's desired replicas meet a condition.
+func (t *Tracker) most(d *appsv1.Deployment, pods []*corev1.Pod, meets func(life) bool) bool {
+	count := int32(0)
+	for _, pod := range pods {
+		if meets(t.lives[pod.UID]) {
+			count++
+		}
+	}
+	return count > 0 && 2*count > ptr.Deref(d.Spec.Replicas, 1)
+}
+
+// keepsLapsing reports whether the pods have lapsed too often to pass at the timeout.
+func (t *Tracker) keepsLapsing(o observation, pods []*corev1.Pod) bool {
+	return t.most(o.deployment, pods, func(l life) bool { return l.lapses >= lapsesAtTimeout })
+}
+
+// explainTimeout adds the lapses and evictions to a verdict that is still pending at the timeout, and blames the pods if they
+// keep lapsing.
+func (t *Tracker) explainTimeout(v Verdict, o observation, pods []*corev1.Pod) Verdict {
+	if v.Outcome != Pending || t.StableFor == 0 || o.now.Before(t.Deadline()) {
+		return v
+	}
+	since, areReady := t.allUpSince(pods, o.now)
+	if areReady && len(pods) > 0 && o.now.Sub(since) >= t.period(pods).length { // the release waits for something else
+		return v
+	}
+	v.Message += t.interruptions(pods)
+	v.hasEvictions = t.evicted.Len() >= evictionsAtTimeout
+	if t.keepsLapsing(o, pods) && o.imageOwners == "" {
+		v.isAboutPods, v.hasLapsed = true, true
+	}
+	return v
+}
+
+// countEvictions records the evicted pods of the release. Each eviction begins the period again.
+func (t *Tracker) countEvictions(pods []*corev1.Pod, isFirstRead bool, now time.Time) {
+	for _, pod := range pods {
+		if !isEvicted(pod) || t.lives[pod.UID].isOldEviction || t.evicted.Has(pod.UID) {
+			continue
+		}
+		t.evicted = t.evicted.Union(sets.New(pod.UID))
+		t.lastEviction = strings.TrimRight(fmt.Sprintf("pod %s: %s", pod.Name, pod.Status.Message), ":. ")
+		t.watched.Clear()
+		if !isFirstRead {
+			t.evictedAt = now
+		}
+	}
+}
+
+// interruptions returns the clauses of a message that name the lapses of the pods and the evictions, if there were any.
+func (t *Tracker) interruptions(pods []*corev1.Pod) (text string) {
+	lapses := int32(0)
+	for _, pod := range pods {
+		lapses += t.lives[pod.UID].lapses
+	}
+	if lapses == 1 {
+		text = "; a pod has lost its readiness or restarted once"
+	} else if lapses > 1 {
+		text = fmt.Sprintf("; its pods have lost their readiness or restarted %d times", lapses)
+	}
+	if n := t.evicted.Len(); n == 1 {
+		text += fmt.Sprintf("; a pod was evicted from its node (Evicted, %s)", t.lastEviction)
+	} else if n > 1 {
+		text += fmt.Sprintf("; %d pods were evicted from their nodes (Evicted, most recently %s)", n, t.lastEviction)
+	}
+	return text
+}
