@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -111,15 +112,67 @@ func (p *pipeline) releaseFailing(ctx context.Context) {
 	p.failed = p.file
 }
 
-// crashUnwatched releases without the job. The release rolls out, and then its pods crash.
-func (p *pipeline) crashUnwatched(ctx context.Context) {
+// rollOut releases an image without the job, and waits until the history has it.
+func (p *pipeline) rollOut(ctx context.Context, story podlives.Story) {
 	GinkgoHelper()
-	p.editFile(podlives.JustReady.Repository())
+	p.editFile(story.Repository())
 	p.apply(ctx)
 	awaitServing(ctx, p.file.image)
 	awaitHistory(ctx)
-	p.pods.Switch(podlives.Crash)
+}
+
+// stopServing releases without the job. The release rolls out, and then its pods follow a story, which the operator must notice.
+func (p *pipeline) stopServing(ctx context.Context, story podlives.Story) {
+	GinkgoHelper()
+	p.rollOut(ctx, podlives.JustReady)
+	By("switching the pods to " + string(story))
+	p.pods.Switch(story)
 	awaitCrashMark(ctx, p.file.image)
+}
+
+// undo runs the job for a release that has stopped serving, and returns the job's errors. No later rollback may choose that release.
+func (p *pipeline) undo(ctx context.Context) string {
+	GinkgoHelper()
+	failed := awaitHistory(ctx)
+	r := p.wait(ctx)
+	Expect(r.code).To(Equal(1))
+	Expect(theApplication(ctx).Spec.Image).To(Equal(p.serving.choices.image), r.stderr)
+	awaitServing(ctx, p.serving.choices.image)
+	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stdout).NotTo(ContainSubstring("to revision %d ", failed))
+	return r.stderr
+}
+
+// keepEvicting runs the job for a release whose pods are evicted again and again.
+func (p *pipeline) keepEvicting(ctx context.Context) {
+	GinkgoHelper()
+	p.editFile(podlives.Evicted.Repository())
+	p.apply(ctx)
+	Eventually(ctx, func(ctx context.Context) ([]corev1.Pod, error) {
+		evicted := &corev1.PodList{}
+		err := env.Client.List(ctx, evicted, client.InNamespace(namespace), client.MatchingFields{"status.phase": string(corev1.PodFailed)})
+		return slices.DeleteFunc(evicted.Items, func(pod corev1.Pod) bool { return pod.Spec.Containers[0].Image != p.file.image }), err
+	}).Should(WithTransform(func(pods []corev1.Pod) int { return len(pods) }, BeNumerically(">=", 2)))
+	r := p.wait(ctx, "--timeout=2s")
+	Expect(r.code).To(Equal(1))
+	Expect(r.stderr).To(And(ContainSubstring("pods were evicted from their nodes"), ContainSubstring("was not rolled back: ")))
+	Expect(theApplication(ctx).Spec.Image).To(Equal(p.file.image))
+	p.releaseServing(ctx, podlives.Healthy)
+}
+
+// loseOnePod runs the job while one pod of three is unready for a while.
+func (p *pipeline) loseOnePod(ctx context.Context) {
+	GinkgoHelper()
+	p.replicas = 3
+	p.rollOut(ctx, podlives.Healthy)
+	pods := &corev1.PodList{}
+	Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+	one := slices.IndexFunc(pods.Items, func(pod corev1.Pod) bool { return pod.Spec.Containers[0].Image == p.file.image })
+	p.pods.SwitchOne(pods.Items[one].UID, podlives.BrieflyUnready)
+	Eventually(ctx, theDeployment).Should(HaveField("Status.AvailableReplicas", BeEquivalentTo(2)))
+	r := p.wait(ctx, "--stable-for=1s")
+	Expect(r.code).To(BeZero(), r.stderr)
+	Expect(theApplication(ctx).Status.History).To(ContainElement(And(HaveField("Image", p.file.image), HaveField("Crashed", false))))
+	p.serving = modelRevision{choices: p.file, template: templateOfSpec(ctx)}
 }
 
 // loseNode retries the job of the serving release while the node of its pods does not report.
@@ -148,9 +201,16 @@ func (p *pipeline) upgrade(ctx context.Context) {
 
 func (p *pipeline) step(ctx context.Context) {
 	GinkgoHelper()
-	switch p.random.IntN(12) {
-	case 0:
-		p.crashUnwatched(ctx)
+	switch p.random.IntN(16) {
+	case 0, 7, 8:
+		p.stopServing(ctx, []podlives.Story{podlives.Crash, podlives.QuickKills, podlives.Flapping, podlives.Unready}[p.random.IntN(4)])
+		if p.random.IntN(2) == 0 {
+			p.undo(ctx)
+		}
+	case 9:
+		p.keepEvicting(ctx)
+	case 10:
+		p.loseOnePod(ctx)
 	case 1, 2:
 		p.upgrade(ctx)
 	case 3, 4:

@@ -3,6 +3,7 @@ package plugin
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"encoding/json"
 	"slices"
 	"strconv"
@@ -13,7 +14,9 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	nodev1 "k8s.io/api/node/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -226,16 +229,31 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 		expectRollbackToFirstRevision(ctx, deployment, "--as=releaser")
 	})
 
-	It("refuses a revision whose ConfigMap was deleted, unless the user names it", func(ctx SpecContext) {
-		kubectlSucceedsHere(ctx, "create", "configmap", "old")
-		releaseWorkingRevision(ctx, "{image: 'a:1', envFrom: [{configMapRef: {name: old}}, {secretRef: {name: extra, optional: true}}]}")
+	It("refuses a revision whose ConfigMap, PriorityClass or RuntimeClass was deleted, unless the user names it", func(ctx SpecContext) {
+		needed := []client.Object{
+			configMap("old"),
+			&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
+			&nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Handler: "runc"},
+		}
+		for _, object := range needed {
+			Expect(env.Client.Create(ctx, object)).To(Succeed())
+		}
+		releaseWorkingRevision(ctx, "{image: 'a:1', envFrom: [{configMapRef: {name: old}}, {secretRef: {name: extra, optional: true}}], "+
+			"priorityClassName: "+namespace+", deployment: {spec: {template: {spec: {runtimeClassName: "+namespace+"}}}}}")
 		releaseWorkingRevision(ctx, "{image: 'a:2'}")
 		Expect(succeeds(ctx, "rollback", "web", "--dry-run=client")).To(ContainSubstring("to revision 1 "))
-		kubectlSucceedsHere(ctx, "delete", "configmap", "old")
+		kubectlSucceedsHere(ctx, "create", "rolebinding", "admin", "--clusterrole=cluster-admin", "--user=tenant")
+		Eventually(ctx, func(ctx context.Context) result {
+			return plugin(ctx, "rollback", "web", "--dry-run=client", "--as=tenant")
+		}).
+			Should(WithTransform(func(r result) string { return fmt.Sprint(r.code, r.stderr) }, MatchRegexp("^0Warning: .*not checked: PriorityClass")))
+		for _, object := range needed {
+			Expect(env.Client.Delete(ctx, object)).To(Succeed())
+		}
 
 		r := plugin(ctx, "rollback", "web", "--yes")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(ContainSubstring("missing objects: ConfigMap old. "))
+		Expect(r.stderr).To(ContainSubstring("missing objects: PriorityClass %[1]s, RuntimeClass %[1]s, ConfigMap old. ", namespace))
 		Expect(realWrites(auditStart)).To(BeEmpty())
 		r = plugin(ctx, "rollback", "web", "--to-revision=1", "--yes")
 		Expect(r.code).To(BeZero(), r.stderr)

@@ -77,7 +77,7 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 			applySpec(ctx, imageOnly(story.Image("2")))
 			r := plugin(ctx, "wait", "web", flag)
 			Expect(r.code).To(Equal(1))
-			Expect(r.stderr).To(ContainSubstring("has restarted 3 times"))
+			Expect(r.stderr).To(ContainSubstring("restarted 3 times"))
 			Expect(theContainer(ctx).Image).To(Equal("a:1"))
 		}
 
@@ -98,6 +98,27 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		awaitHistory(ctx)
 		succeeds(ctx, "rollback", "web", "--yes")
 		awaitServing(ctx, "a:0")
+	})
+
+	It("fails a release whose pods stop serving without a crash, and passes one that loses a single pod", func(ctx SpecContext) {
+		p := &pipeline{releaseHistory: newReleaseHistory(0), pods: startPodDriver(ctx)}
+		p.replicas = 1
+		for _, name := range []string{"c-1", "c-2"} {
+			Expect(env.Client.Create(ctx, configMap(name))).To(Succeed())
+		}
+		p.releaseServing(ctx, podlives.Healthy)
+
+		p.stopServing(ctx, podlives.Flapping)
+		Expect(p.undo(ctx)).To(ContainSubstring("most of its pods have lost their readiness or restarted 3 times"))
+		p.stopServing(ctx, podlives.Unready)
+		Expect(p.undo(ctx)).To(ContainSubstring("have now been unready for 1m0s"))
+
+		By("returning past a release that its liveness probe kept killing")
+		p.stopServing(ctx, podlives.QuickKills)
+		p.releaseFailing(ctx)
+
+		p.keepEvicting(ctx)
+		p.loseOnePod(ctx)
 	})
 
 	It("keeps a release that has rolled out if its node stops reporting, or if it has restarted once", func(ctx SpecContext) {

@@ -70,6 +70,13 @@ func (d *Driver) Switch(story Story) {
 	}
 }
 
+// SwitchOne is like Switch for one pod.
+func (d *Driver) SwitchOne(pod types.UID, story Story) {
+	d.mutex.Lock()
+	defer d.mutex.Unlock()
+	d.lives[pod].remaining, d.lives[pod].ticks = stories[story], 0
+}
+
 func (d *Driver) advance(ctx context.Context) error {
 	d.mutex.Lock()
 	defer d.mutex.Unlock()
@@ -87,7 +94,7 @@ func (d *Driver) advance(ctx context.Context) error {
 
 func (d *Driver) advancePod(ctx context.Context, pod *corev1.Pod) error {
 	main := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return strings.HasPrefix(c.Image, cluster.ScriptedImage+"/") })
-	if main < 0 || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil {
+	if main < 0 || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodFailed {
 		return nil
 	}
 	l := d.lives[pod.UID]

@@ -26,6 +26,16 @@ const (
 	Crash Story = "crash"
 	// LivenessKill stays ready while its liveness probe stops it three times, and then backs off.
 	LivenessKill Story = "liveness-kill"
+	// QuickKills loses its readiness at each kill by its liveness probe, and is soon ready again, without end.
+	QuickKills Story = "quick-kills"
+	// Flapping loses and regains its readiness without a restart, without end.
+	Flapping Story = "flapping"
+	// Unready has lost its readiness two minutes ago, for good.
+	Unready Story = "unready"
+	// BrieflyUnready is like Unready, but recovers after a while.
+	BrieflyUnready Story = "briefly-unready"
+	// Evicted is ready for a while, and is then evicted by its node.
+	Evicted Story = "evicted"
 	// LostNode has a running container, but is no longer ready, because its node has stopped reporting.
 	LostNode Story = "lost-node"
 )
@@ -45,12 +55,15 @@ type stage struct {
 	age time.Duration
 	// ticks is how long the stage lasts beyond its first tick. The last stage of a story lasts for ever.
 	ticks int
+	// wasReady makes an unready pod one that has lost its readiness. isEvicted also ends it.
+	wasReady, isEvicted bool
 }
 
 const (
 	running  = "one-restart-then-healthy"
 	longAgo  = 2 * time.Minute
 	rollsOut = 5 // ticks in which a small Deployment usually completes its rollout
+	phase    = 8 // ticks that outlast the one second by which the times in a status differ
 )
 
 var stories = map[Story][]stage{
@@ -74,7 +87,24 @@ var stories = map[Story][]stage{
 		{recording: "liveness", restarts: 3, ticks: rollsOut},
 		{recording: "liveness-slow-start", restarts: 3},
 	},
-	LostNode: {{recording: "node-not-ready", age: longAgo}},
+	QuickKills: cycles(func(n int32) []stage {
+		return []stage{{recording: "liveness", restarts: n, ticks: phase}, {recording: "liveness-slow-start", restarts: n + 1, wasReady: true, ticks: phase}}
+	}),
+	Flapping: cycles(func(int32) []stage {
+		return []stage{{recording: running, ticks: phase}, {recording: "readiness", wasReady: true, ticks: phase}}
+	}),
+	Unready:        {{recording: "readiness", wasReady: true, age: longAgo}},
+	BrieflyUnready: {{recording: "readiness", wasReady: true, age: longAgo, ticks: 2 * phase}, {recording: running}},
+	Evicted:        {{recording: running, ticks: phase}, {recording: "readiness", wasReady: true, isEvicted: true}},
+	LostNode:       {{recording: "node-not-ready", age: longAgo}},
+}
+
+// cycles repeats stages for longer than any test lasts.
+func cycles(cycle func(n int32) []stage) (all []stage) {
+	for n := range int32(200) {
+		all = append(all, cycle(n)...)
+	}
+	return all
 }
 
 // writeTo gives a pod the status of the stage. The recording describes the container at the index main. The other containers
@@ -83,6 +113,12 @@ func (s stage) writeTo(pod *corev1.Pod, main int, address string, now time.Time)
 	recorded, ready := podstatuses.Load(s.recording, now.Add(-s.age)), podstatuses.Load(running, now.Add(-longAgo)).ContainerStatuses[0]
 	status := &pod.Status
 	status.Phase, status.Conditions, status.StartTime = recorded.Phase, recorded.Conditions, recorded.StartTime
+	if s.wasReady {
+		podstatuses.LoseReadiness(status, now.Add(-s.age))
+	}
+	if s.isEvicted {
+		podstatuses.Evict(status)
+	}
 	status.PodIP, status.PodIPs = address, []corev1.PodIP{{IP: address}}
 	status.InitContainerStatuses, status.ContainerStatuses = nil, nil
 	for _, c := range pod.Spec.InitContainers {
