@@ -3,6 +3,8 @@ package plugin
 import (
 	"context"
 	"encoding/json"
+	"fmt"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -30,10 +32,15 @@ const (
 	helmMarks = "annotations: {meta.helm.sh/release-name: shop}"
 )
 
-// isProtection reports whether a write changes only keep annotations, on an object that it identifies by UID.
+var leavesApplySet = regexp.MustCompile(`^\{"metadata":\{"uid":"[^"]+","labels":\{"applyset.kubernetes.io/part-of":null}}}$`)
+
+// isProtection reports whether a write changes only keep annotations or removes the ApplySet's label, on an object that it identifies by UID.
 func isProtection(e cluster.Event) bool {
 	if e.Verb != "patch" || e.FieldManager() != adoptionManager {
 		return false
+	}
+	if leavesApplySet.MatchString(e.RequestBody()) {
+		return true
 	}
 	isKeep := func(key string) bool {
 		return key == helmPolicy || key == fluxPrune || key == argoOptions || key == argoCompare
@@ -189,4 +196,43 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 		Expect(r.stderr).To(ContainSubstring("does not store the annotation"))
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
+})
+
+var _ = It("After an adoption from an ApplySet, kubectl apply --prune keeps the pods and releases the Application", withControllers, func(ctx SpecContext) {
+	const label = "applyset.kubernetes.io/part-of"
+	GinkgoT().Setenv("KUBECTL_APPLYSET", "true")
+	sync := func(manifests string) {
+		GinkgoHelper()
+		kubectlInNamespace(ctx, manifests, "apply", "--prune", "--applyset=set", "--filename=-")
+	}
+	old := fmt.Sprintf(workload, "")
+	sync(old)
+	Eventually(ctx, podUIDs).Should(HaveLen(2))
+	pods := podUIDs(ctx)
+	Expect(succeeds(ctx, "import", "web")).To(ContainSubstring(`"kubectl apply --prune" deletes Deployment web`))
+	r := plugin(ctx, "import", "web", "--adopt", "--yes")
+	Expect(r.code).To(BeZero(), r.stderr)
+	Expect(r.stdout).NotTo(ContainSubstring(label))
+	Expect(r.stderr).To(ContainSubstring(`before the next "kubectl apply --prune"`))
+	Expect(theDeployment(ctx).Labels).NotTo(HaveKey(label))
+
+	for _, selection := range []string{"web", "--all"} {
+		By("syncing the old manifests once more, and repeating the import of " + selection)
+		sync(old)
+		Expect(statusText(ctx)).To(ContainSubstring("because they have the label " + label + ": deployment/web, service/web"))
+		succeeds(ctx, "import", selection, "--adopt", "--yes")
+		Expect(statusText(ctx)).NotTo(ContainSubstring(label))
+	}
+	succeeds(ctx, "import", "web", "--adopt", "--yes") // --all leaves the claims of the last sync
+	sync(r.stdout)
+	sync(r.stdout)
+	Expect(podUIDs(ctx)).To(ConsistOf(pods))
+	sync(strings.Replace(r.stdout, "a:1", "a:2", 1))
+	awaitServing(ctx, "a:2")
+
+	By("putting the label into the spec, as earlier releases of the plugin did")
+	mustKubectl(ctx, "patch", "appl/web", "--type=merge", `--patch={"spec":{"labels":{"`+label+`":"set"}}}`)
+	const advice = "Remove the label from the spec"
+	Expect(statusText(ctx)).To(ContainSubstring(advice))
+	Expect(plugin(ctx, "import", "web", "--adopt", "--yes").stderr).To(And(ContainSubstring(advice), Not(ContainSubstring("nothing to do"))))
 })

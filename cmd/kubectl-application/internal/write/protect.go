@@ -3,6 +3,7 @@ package write
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,9 +16,14 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// Protect puts the keep annotations of deployment tools on live objects. It sends nothing for an object that has them
-// from an earlier run.
-func (w *Writer) Protect(ctx context.Context, protections []tools.Protection) error {
+// Protect puts the keep annotations of deployment tools on live objects, and takes objects out of kubectl's ApplySet. It
+// sends nothing for an object that has the annotations from an earlier run.
+func (w *Writer) Protect(ctx context.Context, protections []tools.Protection, inApplySet []*unstructured.Unstructured) error {
+	for _, object := range inApplySet {
+		if err := w.leaveApplySet(ctx, object); err != nil {
+			return fmt.Errorf("removing the label %s from %s: %w", tools.ApplySetLabel, nameOf(object), err)
+		}
+	}
 	var objects []*unstructured.Unstructured
 	for _, p := range protections {
 		if p.IsPending() && !slices.Contains(objects, p.Object) {
@@ -29,6 +35,19 @@ func (w *Writer) Protect(ctx context.Context, protections []tools.Protection) er
 		if err := w.protect(ctx, object, own); err != nil {
 			return fmt.Errorf("protecting %s from deletion by its deployment tool: %w", nameOf(object), err)
 		}
+	}
+	return nil
+}
+
+// leaveApplySet removes the label of kubectl's ApplySet, whoever owns it. The UID keeps the patch from a re-created object.
+func (w *Writer) leaveApplySet(ctx context.Context, reviewed *unstructured.Unstructured) error {
+	body := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{%q:null}}}`, reviewed.GetUID(), tools.ApplySetLabel)
+	response := reviewed.DeepCopy()
+	if err := w.sender.Patch(ctx, response, client.RawPatch(types.MergePatchType, body), client.FieldOwner(tools.AdoptionManager)); err != nil {
+		return err
+	}
+	if tools.IsInApplySet(response) {
+		return errors.New("the API server keeps the label: check the cluster's mutating webhooks and policies")
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ func (b *batch) check(ctx context.Context, p *plan) error {
 	}
 	// A rejected request must not leave annotations behind.
 	dryRun := write.New(b.factory, p.Client, cli.WriteOptions{DryRun: cli.DryRunServer})
-	if err := dryRun.Protect(ctx, p.Protections); err != nil || p.Exists {
+	if err := dryRun.Protect(ctx, p.Protections, p.InApplySet); err != nil || p.Exists {
 		return err
 	}
 	_, err := dryRun.Create(ctx, p.Application, p.NeedConsent, b.manager())

@@ -52,16 +52,28 @@ func (d *departure) objects(condition func(tools.Protection) bool) (matching, ot
 
 func (d *departure) annotations() string { return d.protections[0].Tool.DescribeKeep() }
 
+// inApplySet names the objects that the plans take out of kubectl's ApplySet.
+func inApplySet(plans []*plan) string {
+	var names []string
+	for _, p := range plans {
+		names = append(names, references(p.InApplySet)...)
+	}
+	return strings.Join(names, ", ")
+}
+
 // protectAll puts the keep annotations on the objects of all plans. A plan whose objects cannot be protected fails.
 func (b *batch) protectAll(ctx context.Context, writer *write.Writer, plans []*plan) {
 	for _, p := range plans {
-		p.Err = writer.Protect(ctx, p.Protections)
+		p.Err = writer.Protect(ctx, p.Protections, p.InApplySet)
 		p.protected = p.Err == nil
 	}
 }
 
-// printProtectionSteps prints the steps of the plan that write keep annotations.
+// printProtectionSteps prints the steps of the plan that keep deployment tools from deleting the objects.
 func (b *batch) printProtectionSteps(plans []*plan) {
+	if objects := inApplySet(plans); objects != "" {
+		b.printLine("- Remove the label " + tools.ApplySetLabel + " from " + objects + `, so that "kubectl apply --prune" keeps them.`)
+	}
 	for _, d := range departures(plans) {
 		if objects, _ := d.objects(tools.Protection.IsPending); objects != "" {
 			b.printLine(fmt.Sprintf("- Annotate %s with %s, so that %s keeps them when you remove their manifests.",
@@ -83,7 +95,13 @@ func (b *batch) printSourceChanges(plans []*plan) {
 
 // printNextSteps reminds the user of the change in each tool's source, and prints the command that follows it.
 func (b *batch) printNextSteps() {
-	for _, d := range departures(b.matching(func(p *plan) bool { return p.Exists && p.protected })) {
+	protected := b.matching(func(p *plan) bool { return p.Exists && p.protected })
+	if objects := inApplySet(protected); objects != "" {
+		b.printLine("Replace the manifests of " + objects + ` with the Application before the next "kubectl apply --prune". ` +
+			"An apply of the old manifests puts the label back, and the apply after it deletes the objects. If that first apply has happened, run this again:")
+		b.printCommands(slices.DeleteFunc(slices.Clone(protected), func(p *plan) bool { return len(p.InApplySet) == 0 }))
+	}
+	for _, d := range departures(protected) {
 		endangered, safe := d.objects(func(p tools.Protection) bool { return p.Warning() != "" })
 		if safe != "" {
 			line := fmt.Sprintf("These objects have %s: %s. You can remove their manifests from the source", d.annotations(), safe)

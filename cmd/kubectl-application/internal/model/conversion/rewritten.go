@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -15,6 +16,8 @@ import (
 )
 
 var (
+	labelsOfObject      = fieldpath.MakePathOrDie("metadata", "labels")
+	loadBalancerIP      = fieldpath.MakePathOrDie("spec", "loadBalancerIP")
 	annotationsOfObject = fieldpath.MakePathOrDie("metadata", "annotations")
 	annotationsOfPods   = fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations")
 
@@ -34,34 +37,42 @@ func KnownWriter(path fieldpath.Path) string {
 	return desired.Rewriter(path)
 }
 
-// omitControllerAnnotations removes the annotations that other controllers keep writing. The adopted object retains
-// them, and the controllers' next writes cause no conflict.
-func (c *converter) omitControllerAnnotations(kind *desired.Kind, managed managedfields.Entries, content map[string]any) {
-	field := strings.ToLower(kind.Kind)
+// omitControllerFields removes the annotations, the object's own labels and the load balancer's address if other controllers
+// write them. The adopted object retains them, and the controllers' next writes cause no conflict.
+func (c *converter) omitControllerFields(kind *desired.Kind, managed managedfields.Entries, content map[string]any) {
+	field, objectKeeps := strings.ToLower(kind.Kind), "The "+kind.Kind+" keeps"
 	for _, place := range []struct {
 		path fieldpath.Path
 		keep string
-	}{{annotationsOfObject, "The " + kind.Kind + " keeps"}, {annotationsOfPods, "The pods keep"}} {
-		annotations, _ := ownership.ValueAt(content, place.path).(map[string]any)
-		for _, name := range slices.Sorted(maps.Keys(annotations)) {
+	}{
+		{labelsOfObject, objectKeeps + " the label"}, {annotationsOfObject, objectKeeps + " the annotation"}, {annotationsOfPods, "The pods keep the annotation"},
+	} {
+		entries, _ := ownership.ValueAt(content, place.path).(map[string]any)
+		for _, name := range slices.Sorted(maps.Keys(entries)) {
 			if writer := rewriter(managed, append(place.path.Copy(), fieldpath.FieldNameElement(name))); writer != "" {
-				delete(annotations, name)
-				c.note(field, "%s the annotation %s, which is not in the spec because %s manages it.", place.keep, name, writer)
+				delete(entries, name)
+				c.note(field, "%s %s, which is not in the spec because %s manages it.", place.keep, name, writer)
 			}
+		}
+	}
+	if spec, _ := content["spec"].(map[string]any); spec["loadBalancerIP"] != nil && spec["type"] == string(corev1.ServiceTypeLoadBalancer) {
+		if writer := rewriter(managed, loadBalancerIP); writer != "" {
+			delete(spec, "loadBalancerIP")
+			c.note(field, "%s its loadBalancerIP, which is not in the spec because %s manages it.", objectKeeps, writer)
 		}
 	}
 }
 
-// rewriter returns the name of the controller that keeps writing an annotation, or "". Some annotations are known by
-// name, because files have no managedFields, and a dashboard may also have created the object. Any other annotation
+// rewriter returns the name of the controller that keeps writing a field, or "". Some annotations are known by
+// name, because files have no managedFields, and a dashboard may also have created the object. Any other field
 // belongs to a controller if none of its owners is an author of the object. Environment variables are not judged this
 // way: users often set them in dashboards, and a redeployed program needs them.
-func rewriter(managed managedfields.Entries, annotation fieldpath.Path) string {
-	if known := desired.Rewriter(annotation); known != "" {
+func rewriter(managed managedfields.Entries, field fieldpath.Path) string {
+	if known := desired.Rewriter(field); known != "" {
 		return known
 	}
 	var managers []managedfields.Manager
-	for _, owner := range managed.Owners(annotation) {
+	for _, owner := range managed.Owners(field) {
 		if isAuthor(managed, owner.Name) {
 			return ""
 		}
@@ -70,13 +81,15 @@ func rewriter(managed managedfields.Entries, annotation fieldpath.Path) string {
 	return words.Managers(managers)
 }
 
-// isAuthor reports whether a manager owns fields of the object's spec other than pod annotations, or is known to write
-// on behalf of users.
+// isAuthor reports whether a manager owns fields of the object's spec other than pod annotations and an allocated
+// address, or is known to write on behalf of users.
 func isAuthor(managed managedfields.Entries, name string) bool {
 	return (managedfields.Manager{Name: name}).ActsForPeople() ||
 		slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
 			return entry.Name == name && slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, fieldpath.MakePathOrDie("spec")),
-				func(path fieldpath.Path) bool { return !managedfields.IsWithin(path, annotationsOfPods) })
+				func(path fieldpath.Path) bool {
+					return !managedfields.IsWithin(path, annotationsOfPods) && !path.Equals(loadBalancerIP)
+				})
 		})
 }
 

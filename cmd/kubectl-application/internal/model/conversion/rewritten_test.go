@@ -35,12 +35,15 @@ func TestFieldsOfControllersAreOmitted(t *testing.T) {
 			{"kubectl-set", `{spec: {template: {spec: {containers: [{name: server, image: 'shop:1', env: [{name: MODE, value: live}, {name: LEVEL, value: debug}]}]}}}}`},
 			{"node-fetch", `{spec: {template: {spec: {containers: [{name: server, image: 'shop:1', env: [{name: MODE, value: live}, {name: LEVEL, value: debug}, {name: DEBUG, value: '1'}]}]}}}}`},
 			{"kubectl-annotate", `{metadata: {annotations: {team: a}}}`},
+			{"kubectl-label", `{metadata: {labels: {team: a, applyset.kubernetes.io/part-of: applyset-1}}}`},
+			{"costs", `{metadata: {labels: {unit: '7'}}}`},
 			{"Reloader", fmt.Sprintf(reloaded, "a", "a")},
 			{"vault-secrets-operator", `{spec: {template: {metadata: {annotations: {vso.secrets.hashicorp.com/restartedAt: monday}}}}}`},
 		},
 		later: []write{
 			{"rancher", `{metadata: {annotations: {field.cattle.io/publicEndpoints: '[2]'}}, spec: {template: {metadata: {annotations: {cattle.io/timestamp: friday}}}}}`},
 			{"Reloader", fmt.Sprintf(reloaded, "b", "b")},
+			{"costs", `{metadata: {labels: {unit: '8'}}}`},
 			{"vault-secrets-operator", `{spec: {template: {metadata: {annotations: {vso.secrets.hashicorp.com/restartedAt: friday}}}}}`},
 			{"kubectl-rollout", `{spec: {template: {metadata: {annotations: {kubectl.kubernetes.io/restartedAt: friday}}}}}`},
 		},
@@ -49,11 +52,11 @@ func TestFieldsOfControllersAreOmitted(t *testing.T) {
 		writes: []write{
 			{"helm", `{metadata: {name: web}, spec: {type: LoadBalancer, selector: {app: web}, ports: [{name: http, port: 80, protocol: TCP, targetPort: 8080}]}}`},
 			{"terraform-provider-helm_v2.13.0_x5", `{metadata: {annotations: {release: '1'}}}`},
-			{"controller", `{metadata: {annotations: {metallb.io/ip-allocated-from-pool: a}}}`},
+			{"controller", `{metadata: {annotations: {metallb.io/ip-allocated-from-pool: a}}, spec: {loadBalancerIP: 192.0.2.1}}`},
 			{"glbc", `{metadata: {annotations: {cloud.google.com/neg-status: '{}'}}}`},
 		},
 		later: []write{
-			{"controller", `{metadata: {annotations: {metallb.io/ip-allocated-from-pool: b}}}`},
+			{"controller", `{metadata: {annotations: {metallb.io/ip-allocated-from-pool: b}}, spec: {loadBalancerIP: 192.0.2.2}}`},
 			{"glbc", `{metadata: {annotations: {cloud.google.com/neg-status: '{"a": 1}'}}}`},
 		},
 	}} {

@@ -69,7 +69,7 @@ func (c *converter) userFields(kind *desired.Kind, object *unstructured.Unstruct
 		"apiVersion": kind.GroupVersion().String(), "kind": kind.Kind, "metadata": metadata,
 		"spec": object.DeepCopy().Object["spec"],
 	}
-	c.omitControllerAnnotations(kind, managedfields.Recorded(object), content)
+	c.omitControllerFields(kind, managedfields.Recorded(object), content)
 	switch kind {
 	case desired.DeploymentKind:
 		c.cleanDeployment(content)

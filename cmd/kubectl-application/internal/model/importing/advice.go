@@ -10,7 +10,10 @@ import (
 
 // orphanAdvice explains the deletionPolicy. Without it, "git revert" or "helm rollback" would delete the adopted objects.
 const orphanAdvice = "With deletionPolicy Orphan, the objects are kept if their Application is deleted, for example when its commit is reverted. " +
-	"Argo CD must prune in the background for that. Remove the field once you no longer need to go back."
+	"Argo CD must prune in the background for that. " +
+	"Remove the field once you no longer need to go back. " + rollbackDeletes
+
+const rollbackDeletes = "Without it, a revert or a helm rollback to before the adoption deletes the workload."
 
 // Advice returns the lines that apply to all new Applications alike, and are therefore not comments in each of them. The long
 // form has those comments, because its document does not change between releases.

@@ -62,8 +62,10 @@ type Plan struct {
 	// Live lists the existing children, and NeedConsent those that still need the consent annotation.
 	Live, NeedConsent []*unstructured.Unstructured
 	FormerOwners      []managedfields.Manager
-	// Protections are the keep annotations that the children need. ProtectOnly is set if they are the only step.
+	// Protections are the keep annotations that the children need, and InApplySet the children that must lose the label of
+	// kubectl's ApplySet. ProtectOnly is set if those are the only steps.
 	Protections []tools.Protection
+	InApplySet  []*unstructured.Unstructured
 	ProtectOnly bool
 	// Changes is set if the adoption would create an object, change a value, or cause a conflict.
 	Changes bool
@@ -135,8 +137,11 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 	}
 	created := p.Application.DeepCopy() // gets the UID that the children's owner references need
 	if err := p.Client.DryRunCreate(ctx, created); apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("there is an Application %s already; to see its state, run: %s",
-			p.Name, pl.Target(p.Client.Namespace).Kubectl("application", "status", p.Name))
+		target := pl.Target(p.Client.Namespace)
+		if metav1.GetControllerOf(p.deployment) == nil {
+			return fmt.Errorf("there is an Application %s already; to let it adopt the existing objects, run: %s", p.Name, target.Kubectl("application", "adopt", p.Name))
+		}
+		return fmt.Errorf("there is an Application %s already; to see its state, run: %s", p.Name, target.Kubectl("application", "status", p.Name))
 	} else if err != nil {
 		return err
 	}
@@ -207,8 +212,8 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 			return err
 		}
 	}
-	isProtected := !slices.ContainsFunc(p.Protections, tools.Protection.IsPending)
-	if p.Complete = !started && isProtected && p.Refusal == nil && len(p.NeedConsent)+len(p.FormerOwners) == 0; p.Complete && !p.IsBlocked() {
+	isProtected := len(p.InApplySet) == 0 && !slices.ContainsFunc(p.Protections, tools.Protection.IsPending)
+	if p.Complete = !started && isProtected && p.Refusal == nil && len(p.NeedConsent)+len(p.FormerOwners) == 0; p.Complete && !p.IsBlocked() && len(p.Notes) == 0 {
 		p.detail("Application " + p.Name + " has already adopted " + p.Reference() + ". There is nothing to do.")
 	} else {
 		p.detail("Application " + p.Name + " exists, and its spec will not be changed.")
@@ -236,11 +241,23 @@ func (pl *Planner) describeStored(ctx context.Context, p *Plan, app *v1alpha1.Ap
 func (p *Plan) protectAdopted(all []*children.Child) {
 	for _, child := range all {
 		if takeover.IsAdopted(child) {
-			p.Protections = append(p.Protections, tools.Protections(child.Live, child.Intent.Object())...)
+			p.protect(child, child.Live)
 		}
 	}
-	p.ProtectOnly = slices.ContainsFunc(p.Protections, func(p tools.Protection) bool { return p.IsPending() && !p.IsEffective() })
+	p.ProtectOnly = len(p.InApplySet) > 0 || slices.ContainsFunc(p.Protections, func(p tools.Protection) bool { return p.IsPending() && !p.IsEffective() })
 	p.Complete = !p.ProtectOnly
+}
+
+// protect adds the steps that keep deployment tools from deleting an existing child.
+func (p *Plan) protect(child *children.Child, live *unstructured.Unstructured) {
+	p.Protections = append(p.Protections, tools.Protections(live, child.Intent.Object())...)
+	if note := (conversion.Note{Text: tools.ApplySetInSpec}); tools.IsInApplySet(child.Intent.Object()) { // the operator would restore the label
+		if !slices.Contains(p.Notes, note) {
+			p.Notes = append(p.Notes, note)
+		}
+	} else if tools.IsInApplySet(live) {
+		p.InApplySet = append(p.InApplySet, live)
+	}
 }
 
 // preview adds the dry run of a child's adoption to the plan.
@@ -271,7 +288,7 @@ func (p *Plan) preview(ctx context.Context, application *unstructured.Unstructur
 func (p *Plan) addLive(ctx context.Context, child *children.Child, live *unstructured.Unstructured) error {
 	owners, err := takeover.FormerOwners(ctx, p.Client, child)
 	p.Live = append(p.Live, live)
-	p.Protections = append(p.Protections, tools.Protections(live, child.Intent.Object())...)
+	p.protect(child, live)
 	p.FormerOwners = slices.Compact(slices.SortedFunc(slices.Values(append(owners, p.FormerOwners...)), managedfields.Compare))
 	return err
 }

@@ -14,23 +14,35 @@ import (
 
 const reasonUnprotected = "Unprotected"
 
-// unprotected warns about adopted children that a deployment tool still tracks, and that lack its keep annotations.
+// unprotected warns about adopted children that a deployment tool still tracks, and that lack its keep annotations or
+// are in kubectl's ApplySet.
 func unprotected(target shell.Target, s *state.State) (all []Warning) {
 	lacking := map[*tools.Tool][]string{}
+	editSpec := Next{Why: "correct the spec, and its file", Command: target.Kubectl("edit", spec.Reference(s.App.Name))}
+	protect := Next{Why: "protect the adopted objects", Command: target.Kubectl("application", "import", s.App.Name, "--adopt")}
+	var inApplySet []string
+	isApplySetInSpec := false
 	for _, child := range s.Children {
+		isApplySetInSpec = isApplySetInSpec || child.Intent != nil && tools.IsInApplySet(child.Intent.Object())
 		if child.Intent == nil || child.Live == nil || !takeover.IsAdopted(child) {
 			continue
 		}
+		if tools.IsInApplySet(child.Live) {
+			inApplySet = append(inApplySet, child.Reference())
+		}
 		for _, p := range tools.Missing(child.Live, child.Intent.Object()) {
 			if p.InSpec {
-				all = append(all, Warning{
-					Reason: reasonUnprotected, Message: p.Warning(),
-					Remedy: Next{Why: "correct the spec, and its file", Command: target.Kubectl("edit", spec.Reference(s.App.Name))},
-				})
+				all = append(all, Warning{Reason: reasonUnprotected, Message: p.Warning(), Remedy: editSpec})
 			} else {
 				lacking[p.Tool] = slices.Compact(append(lacking[p.Tool], child.Reference()))
 			}
 		}
+	}
+	if isApplySetInSpec {
+		all = append(all, Warning{Reason: reasonUnprotected, Message: tools.ApplySetInSpec, Remedy: editSpec})
+	} else if len(inApplySet) > 0 {
+		all = append(all, Warning{Reason: reasonUnprotected, Remedy: protect, Message: fmt.Sprintf(
+			`"kubectl apply --prune" can delete these objects, because they have the label %s: %s.`, tools.ApplySetLabel, strings.Join(inApplySet, ", "))})
 	}
 	for _, tool := range tools.All() {
 		if objects := lacking[tool]; len(objects) > 0 {
@@ -38,7 +50,7 @@ func unprotected(target shell.Target, s *state.State) (all []Warning) {
 				Reason: reasonUnprotected,
 				Message: fmt.Sprintf("%s has deployed these objects, and can delete them unless they have %s: %s.",
 					tool.Name, tool.DescribeKeep(), strings.Join(objects, ", ")),
-				Remedy: Next{Why: "protect the adopted objects", Command: target.Kubectl("application", "import", s.App.Name, "--adopt")},
+				Remedy: protect,
 			})
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // IsMark reports whether a label or annotation is a tool's tracking mark, or has the key of its keep annotation. Both
 // concern only the tool that deployed the object, so they do not belong in an Application.
 func IsMark(key, value string) bool {
-	return slices.ContainsFunc(All(), func(t *Tool) bool {
+	return key == ApplySetLabel || slices.ContainsFunc(All(), func(t *Tool) bool {
 		return t.isMark(key, value) || slices.ContainsFunc(keepAnnotations[t], func(a keepAnnotation) bool { return a.key == key })
 	})
 }
@@ -100,6 +100,10 @@ func Warnings(object *unstructured.Unstructured) []string {
 		sentences = append(sentences, fmt.Sprintf(
 			`%s tracks %s %s, and deletes it when its manifest is removed, unless it has the %s %s. "import --adopt" adds %s.`,
 			t.Name, object.GetKind(), object.GetName(), noun, t.DescribeKeep(), pronoun))
+	}
+	if IsInApplySet(object) {
+		sentences = append(sentences, fmt.Sprintf(`"kubectl apply --prune" deletes %s %s when its manifest is removed, because it has the label %s. `+
+			`"import --adopt" removes that label.`, object.GetKind(), object.GetName(), ApplySetLabel))
 	}
 	return sentences
 }

@@ -45,7 +45,7 @@ spec:
       app.kubernetes.io/name: argocd-server
   # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
   # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
-  # back.
+  # back. Without it, a revert or a helm rollback to before the adoption deletes the workload.
   deletionPolicy: Orphan
   deployment:
     metadata:
@@ -114,7 +114,7 @@ spec:
       app: nginx
   # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
   # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
-  # back.
+  # back. Without it, a revert or a helm rollback to before the adoption deletes the workload.
   deletionPolicy: Orphan
 ---
 # The Deployment gets the labels app.kubernetes.io/instance=wordpress,
@@ -150,7 +150,7 @@ spec:
       tier: frontend
   # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
   # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
-  # back.
+  # back. Without it, a revert or a helm rollback to before the adoption deletes the workload.
   deletionPolicy: Orphan
   deployment:
     spec:

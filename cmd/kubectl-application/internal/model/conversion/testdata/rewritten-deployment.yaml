@@ -17,6 +17,7 @@ spec:
   selector:
     matchLabels:
       app: web
+  # The Deployment keeps the label unit, which is not in the spec because "costs" (Update) manages it.
   # The Deployment keeps the annotation field.cattle.io/publicEndpoints, which is not in the spec because
   # Rancher manages it.
   # The pods keep the annotation cattle.io/timestamp, which is not in the spec because Rancher manages it.
@@ -27,6 +28,8 @@ spec:
   deployment:
     metadata:
       annotations:
+        team: a
+      labels:
         team: a
     spec:
       template:

@@ -15,6 +15,7 @@ spec:
   # it.
   # The Service keeps the annotation metallb.io/ip-allocated-from-pool, which is not in the spec because
   # "controller" (Update) manages it.
+  # The Service keeps its loadBalancerIP, which is not in the spec because "controller" (Update) manages it.
   service:
     metadata:
       annotations:
