@@ -84,19 +84,28 @@ func (j *journey) teamChart(defaults string, templates ...string) *chart.Chart {
 }
 
 func (j *journey) installTeamChart() {
-	install := action.NewInstall(j.release.config)
-	install.Namespace, install.ReleaseName, install.ServerSideApply = j.namespace, j.release.name, true
-	install.WaitStrategy, install.Timeout, install.DisableOpenAPIValidation = kube.HookOnlyStrategy, harness.Timeout, true
-	j.Expect(install.RunWithContext(j.t.Context(), j.teamChart("", oldManifests), nil)).Error().NotTo(HaveOccurred())
+	j.Expect(j.installWith(j.teamChart("", oldManifests), nil, false)).To(Succeed())
 	j.recordObjects()
+}
+
+func (j *journey) installWith(c *chart.Chart, values common.Values, takesOwnership bool) error {
+	install := action.NewInstall(j.release.config)
+	install.Namespace, install.ReleaseName, install.ServerSideApply, install.TakeOwnership = j.namespace, j.release.name, true, takesOwnership
+	install.WaitStrategy, install.Timeout, install.DisableOpenAPIValidation = kube.HookOnlyStrategy, harness.Timeout, true
+	_, err := install.RunWithContext(j.t.Context(), c, values)
+	return err
 }
 
 // upgradeTo runs "helm upgrade --take-ownership --values=FILE --set=SET".
 func (j *journey) upgradeTo(c *chart.Chart, file, set string) error {
+	return j.upgradeWith(c, valuesOf(j.WithT, file, set), func(upgrade *action.Upgrade) { upgrade.TakeOwnership = true })
+}
+
+func (j *journey) upgradeWith(c *chart.Chart, values common.Values, flags func(*action.Upgrade)) error {
 	upgrade := action.NewUpgrade(j.release.config)
-	upgrade.Namespace, upgrade.TakeOwnership = j.namespace, true
-	upgrade.WaitStrategy, upgrade.Timeout, upgrade.DisableOpenAPIValidation = kube.HookOnlyStrategy, harness.Timeout, true
-	_, err := upgrade.RunWithContext(j.t.Context(), j.release.name, c, valuesOf(j.WithT, file, set))
+	upgrade.Namespace, upgrade.WaitStrategy, upgrade.Timeout, upgrade.DisableOpenAPIValidation = j.namespace, kube.HookOnlyStrategy, harness.Timeout, true
+	flags(upgrade)
+	_, err := upgrade.RunWithContext(j.t.Context(), j.release.name, c, values)
 	return err
 }
 
@@ -167,4 +176,78 @@ func switchToExampleChart(j *journey) {
 	j.expectSameObjects()
 	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "image.tag=1.10")).To(Succeed())
 	j.expectImage("shop:1.10")
+}
+
+// followRemedy expects Helm to have failed with a command of the plugin, and runs that command.
+func (j *journey) followRemedy(err error, want string) {
+	j.t.Helper()
+	j.Expect(err).To(MatchError(ContainSubstring("First run: kubectl application " + want)))
+	command := regexp.MustCompile(`First run: kubectl application ([^(]*)`).FindStringSubmatch(err.Error())[1]
+	j.run(append(strings.Fields(command), "--yes")...)
+}
+
+func liveWithAnAdoptedChart(j *journey) {
+	j.release.config.Capabilities = nil // the template asks for the cluster's kinds
+	template := string(loadExample(j.WithT).Templates[0].Data)
+	both := func() *chart.Chart {
+		return j.teamChart("applicationFallback=0.yaml", "{{ if not .Values.application }}"+oldManifests+"{{ end }}", template)
+	}
+	upgrade := func(file, set string) error {
+		return j.upgradeWith(both(), valuesOf(j.WithT, file, set), func(*action.Upgrade) {})
+	}
+	expectRelease := func(tag string) {
+		j.t.Helper()
+		j.expectImage("shop:" + tag)
+		j.Eventually(func() []string { return j.uids("pods") }).Should(HaveLen(1))
+		j.before = j.uids(adoptedKinds + ",replicasets,pods")
+	}
+	expectOrphans := func() {
+		j.t.Helper()
+		j.Eventually(func() []string { return j.uids("appl") }).Should(BeEmpty())
+		j.Expect(j.deployment().OwnerReferences).To(BeEmpty())
+		j.expectSameObjects()
+	}
+	j.installTeamChart()
+	values := j.adoptAsValues()
+	j.Expect(j.messages).To(ContainSubstring("helm rollback to before the adoption deletes the workload"))
+	j.Expect(j.upgradeTo(both(), values, "")).To(Succeed())
+
+	j.t.Log("releasing without deletionPolicy, and then forgetting the values")
+	j.Expect(upgrade(strings.Replace(values, "deletionPolicy: Orphan", "", 1), "image.tag=2")).To(Succeed())
+	expectRelease("2")
+	j.Expect(upgrade("", "image.tag=2")).To(MatchError(ContainSubstring("--set application.deletionPolicy=Orphan")))
+	j.expectSameObjects()
+
+	j.t.Log("going back on purpose")
+	j.Expect(upgrade(values, "image.tag=2,application.deletionPolicy=Orphan")).To(Succeed())
+	j.expectImage("shop:2")
+	j.Expect(j.upgradeWith(both(), valuesOf(j.WithT, "", "image.tag=2"), func(u *action.Upgrade) { u.ForceConflicts = true })).To(Succeed())
+	expectOrphans()
+
+	j.t.Log("adopting again")
+	j.followRemedy(upgrade(values, "image.tag=3"), "import web --adopt")
+	j.expectSameObjects()
+	j.Expect(j.upgradeTo(both(), values, "image.tag=3")).To(Succeed())
+	expectRelease("3")
+
+	j.t.Log("uninstalling and installing")
+	j.Expect(j.release.uninstall()).To(Succeed())
+	expectOrphans()
+	next := valuesOf(j.WithT, values, "image.tag=4")
+	j.followRemedy(j.installWith(both(), next, false), "import web --adopt")
+	j.expectSameObjects()
+	j.Expect(j.installWith(both(), next, true)).To(Succeed())
+	expectRelease("4")
+
+	j.t.Log("installing with a template that has no check, and upgrading")
+	j.Expect(j.release.uninstall()).To(Succeed())
+	expectOrphans()
+	j.Expect(j.release.install(j.t.Context(), true, strings.Replace(j.application, "shop:1", "shop:4", 1))).To(Succeed())
+	j.Eventually(func() string { status, _, _ := j.try("status", "web"); return status }).Should(ContainSubstring("kubectl application adopt web"))
+	_, refusal, _ := j.try("import", "web", "--adopt", "--yes")
+	j.Expect(refusal).To(ContainSubstring("kubectl application adopt web"))
+	j.followRemedy(upgrade(values, "image.tag=5"), "adopt web")
+	j.expectSameObjects()
+	j.Expect(upgrade(values, "image.tag=5")).To(Succeed())
+	expectRelease("5")
 }

@@ -146,6 +146,7 @@ func TestLeavingADeploymentTool(t *testing.T) {
 	})
 	run("Two releases of one chart keep their pods and their values with the example template", adoptTwoReleases)
 	run("The example chart replaces a release's chart only after the adoption", switchToExampleChart)
+	run("With the example template, each of Helm's commands releases or fails with a remedy, and keeps the pods", liveWithAnAdoptedChart)
 	for verb, image := range map[string]string{"keep": "shop:hot", "take": "shop:1"} {
 		run("The import fails while an image from the old manifest blocks the Application, until "+verb+" ends the conflict", func(j *journey) {
 			j.sync(oldManifests)

@@ -3,11 +3,19 @@
   {{- $name := .Values.applicationName | default .Release.Name | toString }}
   {{- $spec := deepCopy .Values.application }}
 
+  {{- /* The operator leaves a Deployment alone that has no owner and no consent, as after an uninstall, so the release would change nothing. */}}
+  {{- $named := lookup "apps/v1" "Deployment" .Release.Namespace $name }}
+  {{- if and $named (not $named.metadata.ownerReferences) (ne (dig "metadata" "annotations" "application.mycompany.io/adopt" "" $named) $name) }}
+    {{- if lookup "application.mycompany.io/v1alpha1" "Application" .Release.Namespace $name }}
+      {{- fail (printf "Deployment %s is not adopted. First run: kubectl application adopt %[1]s --namespace=%s" $name .Release.Namespace) }}
+    {{- end }}
+    {{- fail (printf "Deployment %s is not adopted. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (then repeat this command with --take-ownership)" $name .Release.Namespace) }}
+  {{- end }}
+
   {{- /*
     Helm deletes a Deployment whose manifest is gone, unless an adoption has protected it. If the named Deployment is missing, or is another
     release's, these may be the values of another release, so every Deployment of this one is checked.
   */}}
-  {{- $named := lookup "apps/v1" "Deployment" .Release.Namespace $name }}
   {{- $candidates := list $named }}
   {{- if or (not $named) (ne (dig "metadata" "annotations" "meta.helm.sh/release-name" .Release.Name $named) .Release.Name) }}
     {{- $candidates = (lookup "apps/v1" "Deployment" .Release.Namespace "").items | default list }}
@@ -15,7 +23,7 @@
   {{- range compact $candidates }}
     {{- $isKept := eq (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" }}
     {{- $isReleased := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
-    {{- if and (not $isKept) (or $isReleased (and (eq .metadata.name $name) (not .metadata.ownerReferences))) }}
+    {{- if and $isReleased (not $isKept) }}
       {{- fail (printf "Deployment %s is not adopted, or lacks Helm's keep annotation. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (if the chart still has its manifest, annotate it with helm.sh/resource-policy=keep instead)" .metadata.name .metadata.namespace) }}
     {{- end }}
   {{- end }}
@@ -63,5 +71,19 @@ spec:
   {{- end }}
   {{- if not (contains "Deployment" $fallback) }}
     {{- fail "The value application is empty, so this upgrade would remove the workload. Adopt this release and pass its values, or name the template of its Deployment in applicationFallback." }}
+  {{- end }}
+
+  {{- /* Helm now deletes this release's Application, and the garbage collector its children, even if the old manifests are back. */}}
+  {{- if .Capabilities.APIVersions.Has "application.mycompany.io/v1alpha1/Application" }}
+    {{- range regexSplit "(?m)^---" $fallback -1 }}
+      {{- $manifest := fromYaml . }}
+      {{- if eq (toString $manifest.kind) "Deployment" }}
+        {{- $live := lookup "application.mycompany.io/v1alpha1" "Application" $.Release.Namespace (toString $manifest.metadata.name) }}
+        {{- $isReleased := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $live) $.Release.Name }}
+        {{- if and $isReleased (ne (dig "spec" "deletionPolicy" "" $live) "Orphan") }}
+          {{- fail (printf "The value application is empty, so this upgrade would delete Application %s with its pods. Pass this release's values. To go back to the old manifests, first upgrade with those values and --set application.deletionPolicy=Orphan, and then without them and, in Helm 4, with --force-conflicts." $live.metadata.name) }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
   {{- end }}
 {{- end }}

@@ -33,8 +33,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "adopt (NAME... | --all)",
 		Short: "Let existing Applications adopt their restored Deployments and Services",
-		Long: `Let existing Applications adopt the Deployments and Services that a restore from a backup has left without owner
-references. To create the Application as well, use "import --adopt".
+		Long: `Let existing Applications adopt the Deployments and Services that a restore from a backup, or the deletion of an
+earlier Application, has left without owner references. To create the Application as well, use "import --adopt".
 
 The command lists the objects and asks once. It then adds the consent annotation to them, waits for the operator, takes
 the fields of the spec from the restore tool so that the next release causes no conflict, and removes the consent. After

@@ -145,8 +145,7 @@ func nextForSkippedChild(child *children.Child, do func(string, ...string) *Next
 	if child.Verdict(consenting).MayTouch() && adoption.LooksRestored(child.Live, child.App) {
 		return do("finish the restore", "application", "adopt", child.App.Name)
 	} else if child.Verdict(consenting).MayTouch() {
-		return do(fmt.Sprintf("let the Application adopt the existing %s", child.Reference()),
-			"annotate", child.Reference(), v1alpha1.AnnotationAdopt+"="+child.App.Name)
+		return do(fmt.Sprintf("let the Application adopt the existing %s", child.Reference()), "application", "adopt", child.App.Name)
 	}
 	return do(fmt.Sprintf("see who owns the existing %s", child.Reference()), "describe", child.Reference())
 }

@@ -87,7 +87,7 @@ func TestSuggestedCommandAddressesFirstProblem(t *testing.T) {
 		"": {},
 		"kubectl wait --for=delete " + application:                                           {change: func(s *state.State) { s.App.DeletionTimestamp = &metav1.Time{Time: statustest.Now} }},
 		"kubectl application resolve web":                                                    {change: statustest.NotSynced(v1alpha1.ReasonFieldConflict, ""), conflicting: 1},
-		"kubectl annotate deployment/web application.mycompany.io/adopt=web":                 {change: foreign("web")},
+		"kubectl application adopt web":                                                      {change: foreign("web")},
 		"kubectl wait --for=delete deployment/web":                                           {change: terminating},
 		"kubectl patch " + application + ` --type=merge --patch='{"spec":{"paused":false}}'`: {change: func(s *state.State) { s.App.Spec.Paused = true }},
 		"kubectl wait --for=condition=Ready " + application:                                  {change: func(s *state.State) { s.App.Generation++ }},
