@@ -30,6 +30,12 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 	twoKeys, oneKey := secretWith("stringData: {a: x, old: x}"), secretWith("stringData: {a: x}")
 	repeated := deploymentWith("", "env: [{name: K, value: a}, {name: A, value: x}, {name: K, value: b}]")
 	single := deploymentWith("", "env: [{name: A, value: x}, {name: K, value: b}]")
+	ports := func(list string) string { return "{apiVersion: v1, kind: Service, spec: {ports: [" + list + "]}}" }
+	const https, explicit, quic = "{name: t, port: 443}, ", "{name: t, port: 443, protocol: TCP}, ", "{name: u, port: 443, protocol: UDP}"
+	spread := func(list string) string {
+		return strings.Replace(plain, "spec: {containers", "spec: {topologySpreadConstraints: ["+list+"], containers", 1)
+	}
+	const hard, soft = "{topologyKey: zone, maxSkew: 2, whenUnsatisfiable: DoNotSchedule}, ", "{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}"
 	const syncFirst = "First sync the unchanged manifests server-side"
 	for n, test := range []struct {
 		name                          string
@@ -102,6 +108,16 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 			code: 1, output: `(?s)env\[name="K"\].*--server-side=true`, has: `"value":"b"`, lacks: `"value":"a"`},
 		{name: "client-side Argo CD deletes both entries of a repeated variable", by: argoClientSide, installed: repeated, next: single,
 			code: 1, output: `(?s)env\[name="K"\].*apply server-side`, has: `"value":"b"`, lacks: `"value":"a"`},
+		{name: "client-side Helm replaces a TCP port by the UDP port with its number", by: helmClientSide, installed: ports(https), next: ports(https + quic),
+			code: 1, output: `(?s)protocol="TCP".*lose \d list item.*--server-side=true`, has: `"name":"t"`},
+		{name: "client-side Helm omits the UDP port beside an explicit TCP port", by: helmClientSide, installed: ports(explicit), next: ports(explicit + quic),
+			code: 1, output: `(?s)lose \d list item.*--server-side=true`, has: `"name":"u"`},
+		{name: "client-side Helm deletes both ports with one number", by: helmClientSide, installed: ports(explicit + quic), next: ports(explicit + "{name: h, port: 80}"),
+			code: 1, output: `(?s)lose \d list item.*--server-side=true`, has: `"name":"t"`, lacks: `"name":"u"`},
+		{name: "client-side Helm keeps two unchanged ports with one number", by: helmClientSide, installed: ports(https + quic), next: ports(https + quic),
+			output: "No conflicts", has: `"name":"u"`},
+		{name: "client-side Argo CD merges two constraints with one topologyKey", by: argoClientSide, installed: spread(hard), next: spread(hard + soft),
+			code: 1, output: `(?s)lose \d list item.*ServerSideApply=true`, has: "ScheduleAnyway"},
 		{name: "a selector that a controller has extended goes into the chart", by: helmServerSide, installed: serviceWith("a: b"), editor: "injector",
 			edit: serviceWith("c: d"), next: serviceWith("a: b"), fails: true, remedied: serviceWith("a: b, c: d"),
 			code: 1, output: `(?s)selector\n +To keep the live value.*a new installation then lacks`, has: `"selector":{"a":"b","c":"d"}`},
@@ -143,7 +159,7 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 			for _, command := range commands {
 				g.Expect(c.run(ctx, command[1], "y\n").code).To(BeZero(), command[1])
 			}
-			d.switches = d.switches || strings.Contains(r.stdout, "Then upgrade with --server-side=true") || strings.Contains(r.stdout, "Then apply server-side")
+			d.switches = d.switches || regexp.MustCompile("Then upgrade with --server-side=true|Then apply server-side|Apply server-side instead").MatchString(r.stdout)
 			g.Expect(d.upgrade(ctx)).To(Succeed())
 			upgraded, err := d.read(ctx)
 			g.Expect(err).NotTo(HaveOccurred())

@@ -59,6 +59,8 @@ type Conflict struct {
 	isFirm bool
 	// isRepeated is set if the live list has the item twice, which the spec cannot express.
 	isRepeated bool
+	// isLostItem is set for a list item that a client-side patch drops or merges.
+	isLostItem bool
 }
 
 // isRejection reports whether the API server rejects a desired field because of this field. Only the operator's status

@@ -99,6 +99,7 @@ func ofFinding(f *toolapply.Forecast, finding *toolapply.Finding) Conflict {
 		Field: finding.Path.String(), Path: finding.Path, Excludes: finding.Excludes.String(), against: finding.Excludes,
 		Desired: finding.Desired, Live: finding.Live, Owners: []Owner{},
 		Effect: finding.Effect, Leftover: finding.Effect == toolapply.Stays, SameValue: finding.SameValue, Estimate: len(f.Estimates) > 0,
+		isLostItem: finding.IsLostItem,
 	}
 	for _, entry := range finding.Owners {
 		owner := ownership.NewConflict(finding.Path, entry)
@@ -124,7 +125,11 @@ func summarize(f *toolapply.Forecast, problems []Conflict) (summary []string) {
 	if n := len(byEffect[toolapply.Fails]); n > 0 {
 		say("the apply would fail with %s", words.Count(n, "conflict"))
 	}
-	if n := len(byEffect[toolapply.Overwritten]); n > 0 {
+	overwritten := slices.DeleteFunc(slices.Clone(byEffect[toolapply.Overwritten]), func(c Conflict) bool { return c.isLostItem })
+	if n := len(byEffect[toolapply.Overwritten]) - len(overwritten); n > 0 {
+		say("the client-side patch would lose %s of the manifest", words.Count(n, "list item"))
+	}
+	if n := len(overwritten); n > 0 {
 		cause := ""
 		switch {
 		case f.Method.ClientSide:

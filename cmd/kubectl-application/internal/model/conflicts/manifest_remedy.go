@@ -66,6 +66,13 @@ func (a adviser) optionsFor(f *toolapply.Finding) []option {
 		return a.forReset(f)
 	case f.Effect == toolapply.Stays:
 		return a.forLeftover(f)
+	case f.IsLostItem:
+		description := "A client-side patch identifies list items by one field only, such as a port by its number, so it drops or merges this one. " +
+			"Apply server-side instead"
+		if setting := a.Method.ServerSideSetting(); setting != "" {
+			description += ", with " + setting
+		}
+		return []option{{Resolution: Resolution{Outcome: UseDesired, ServerSide: true, Description: description + ". Check again with that method first"}}}
 	case f.IsRepeated && f.Effect == toolapply.Fails:
 		options = []option{a.take(f, "The key is repeated in the live list, which conflicts with any value: transfer the entries to %q. "+
 			"Warning: its next apply then replaces them with the manifest's entry")}

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -39,8 +40,12 @@ func (p *prediction) applyClientSide(ctx context.Context) (*unstructured.Unstruc
 	} else if err != nil {
 		return nil, fmt.Errorf("computing the client-side patch: %w", err)
 	}
+	p.findLostItems(merged)
+	hasLostItems := len(p.Findings) > 0
 	after, err := p.admitOrBlame(ctx, AsStored(merged))
-	if err != nil {
+	if hasLostItems && apierrors.IsInvalid(err) { // the merged items may be the cause
+		after = merged
+	} else if err != nil {
 		return nil, p.rejected(err)
 	}
 	p.findLostRepetitions(after)

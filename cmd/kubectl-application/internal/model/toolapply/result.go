@@ -15,7 +15,7 @@ type Effect string
 const (
 	// Fails means that the API server rejects the apply because of the field.
 	Fails Effect = "Fails"
-	// Overwritten means that the apply replaces or deletes another manager's value, or loses a repeated list item.
+	// Overwritten means that the apply replaces or deletes another manager's value, or loses a list item.
 	Overwritten Effect = "Overwritten"
 	// Stays means that the field has left the manifest, but remains in the object.
 	Stays Effect = "Stays"
@@ -58,6 +58,8 @@ type Finding struct {
 	// IsRepeated is set for a list item whose key occurs more than once. A client-side patch cannot tell the
 	// occurrences apart, and a Server-Side Apply conflicts with their owner even for the same value.
 	IsRepeated bool
+	// IsLostItem is set for a list item of the manifest that a client-side patch drops, or merges with another one.
+	IsLostItem bool
 }
 
 // Forecast is the prediction for one object.

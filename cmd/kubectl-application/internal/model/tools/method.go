@@ -62,6 +62,21 @@ func (m Method) KubectlCommand() string {
 	return shell.Target{}.Kubectl("apply", "--server-side", "--field-manager="+m.Manager)
 }
 
+// ServerSideSetting returns the tool's own way to apply server-side, for use in a sentence, or "" if none is known.
+func (t *Tool) ServerSideSetting() string {
+	switch {
+	case t == Helm:
+		return "helm upgrade --server-side=true, which needs Helm 4"
+	case t == FluxHelm:
+		return "spec.upgrade.serverSideApply: enabled in the HelmRelease"
+	case t == ArgoCD:
+		return "the sync option ServerSideApply=true"
+	case t == Kubectl, t.Manager == ClientSideManager:
+		return "kubectl apply --server-side"
+	}
+	return ""
+}
+
 // Absorbs reports whether this apply folds an entry into the tool's own.
 func (m Method) Absorbs(entry managedfields.Entry) bool {
 	return !m.ClientSide && m.migrates && m.Migrates(entry)
