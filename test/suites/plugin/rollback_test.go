@@ -3,8 +3,8 @@ package plugin
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"

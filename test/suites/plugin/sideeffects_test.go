@@ -3,12 +3,15 @@ package plugin
 import (
 	"context"
 	"regexp"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	rbacv1 "k8s.io/api/rbac/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var _ = Describe("The plugin warns", func() {
@@ -60,6 +63,66 @@ var _ = Describe("The plugin warns", func() {
 		Expect(succeeds(ctx, "status", "web", "--output=json")).NotTo(ContainSubstring("StaleTargetPort"))
 	})
 
+	It("of a probe and another Service that keep a removed port, until both are corrected", withControllers, func(ctx SpecContext) {
+		const base, probe = "image: 'a:1', expose: ClusterIP, servicePort: 80, ", "livenessProbe: {tcpSocket: {port: 8080}}, "
+		warnings := And(ContainSubstring("The livenessProbe of container app uses port 8080"), ContainSubstring("Port 81 of service/admin targets TCP port 8080"))
+		givenSynced(ctx, "{"+base+probe+"port: 8080}")
+		mustKubectl(ctx, "expose", "deployment/web", "--name=admin", "--port=81", "--target-port=8080", "--labels=a=b")
+		mark := suite.Mark(env)
+		Expect(diff(ctx, base+probe+"port: 8080, args: [a]").stderr).To(BeEmpty())
+		succeeds(ctx, "wait", "web")
+		succeeds(ctx, "status", "web")
+		Expect(env.Audit().Since(mark, cluster.ByUserAgent("kubectl-application/"), cluster.WithVerb("list"), cluster.OnResource("services"))).To(BeEmpty())
+		Expect(diff(ctx, base+probe+"port: 9090").stderr).To(warnings)
+
+		applySpec(ctx, "{"+strings.Replace(base, "a:1", unpullableImage, 1)+probe+"port: 9090, progressDeadlineSeconds: 1}")
+		r := plugin(ctx, "wait", "web")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(warnings)
+		applySpec(ctx, "{"+base+probe+"port: 9090}")
+		r = plugin(ctx, "wait", "web")
+		Expect(r.code).To(BeZero())
+		Expect(r.stderr).To(warnings)
+		Expect(succeeds(ctx, "status", "web", "--output=json")).To(And(warnings, ContainSubstring("kubectl edit service/admin")))
+
+		By("running as a user who may not list Services")
+		allow(ctx, "reader",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName, "apps"}, Resources: []string{"*"}, Verbs: []string{"get", "list"}},
+			rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"services"}, Verbs: []string{"get"}},
+		)
+		Eventually(func() string { return plugin(ctx, "wait", "web", "--as=reader").stderr }).Should(ContainSubstring("other Services may still target it"))
+
+		mustKubectl(ctx, "patch", "service/admin", `--patch={"spec":{"ports":[{"port":81,"targetPort":"app"}]}}`)
+		applySpec(ctx, "{"+base+"livenessProbe: {tcpSocket: {port: app}}, port: 9090}")
+		Expect(plugin(ctx, "wait", "web").stderr).NotTo(ContainSubstring("8080"))
+		Expect(succeeds(ctx, "status", "web", "--output=json")).NotTo(ContainSubstring("StaleTargetPort"))
+	})
+
+	// Each step is a spec that follows the advice, and for which diff must warn of nothing.
+	DescribeTable("of a new number that refuses requests, with advice that avoids it", withControllers, func(ctx SpecContext, before, after, advice string, steps ...string) {
+		const exposed = "image: 'a:1', expose: ClusterIP, "
+		applySpec(ctx, "{"+exposed+before+"}")
+		awaitRollout(ctx)
+		clients := theService(ctx).Spec.Ports[0]
+		r := diff(ctx, exposed+after)
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring(" refused"), ContainSubstring(advice)))
+		for _, step := range steps {
+			Expect(diff(ctx, exposed+step).stderr).To(BeEmpty())
+			applySpec(ctx, "{"+exposed+step+"}")
+			awaitRollout(ctx)
+		}
+		Expect(theContainer(ctx).Ports).To(ConsistOf(HaveField("ContainerPort", int32(9090))))
+		Expect(theService(ctx).Spec.Ports).To(ConsistOf(And(HaveField("Port", clients.Port), HaveField("Name", clients.Name))))
+	},
+		Entry("without servicePort", "port: 8080", "port: 9090", "\n  servicePort: 8080\n", "port: 9090, servicePort: 8080"),
+		Entry("with targetPortsByNumber", "port: 8080, servicePort: 80, targetPortsByNumber: true", "port: 9090, servicePort: 80, targetPortsByNumber: true",
+			"remove targetPortsByNumber", "port: 9090, servicePort: 80"),
+		Entry("for a port without a name", "port: 8080, servicePort: 80, portName: ''", "port: 9090, servicePort: 80, portName: ''",
+			"\n  portName: \"app\"\n  servicePortName: \"\"\n",
+			"port: 8080, servicePort: 80, portName: app, servicePortName: ''", "port: 9090, servicePort: 80, portName: app, servicePortName: ''"),
+	)
+
 	It("of a port name that a probe uses and the container lacks", func(ctx SpecContext) {
 		const spec, warning = "image: 'a:1', port: 8080, readinessProbe: {httpGet: {port: http}}", "A probe of container app uses port http"
 		Expect(diff(ctx, spec).stderr).To(ContainSubstring(warning))
@@ -93,7 +156,7 @@ var _ = Describe("The plugin warns", func() {
 		r := diff(ctx, exposed+after)
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("kube-proxy refuses connections"))
-		snippet := regexp.MustCompile(`(?m)^  (service|servicePortName): .*$`).FindString(r.stderr)
+		snippet := strings.Join(regexp.MustCompile(`(?m)^  (service|servicePort|servicePortName): .*$`).FindAllString(r.stderr, -1), ",")
 		Expect(snippet).NotTo(BeEmpty())
 
 		pinned := exposed + after + "," + snippet

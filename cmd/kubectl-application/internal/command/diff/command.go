@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -48,9 +49,9 @@ has not applied yet. Nothing is changed.
 
 The command builds the same apply configurations as the operator, and sends them to the API server as unforced dry runs,
 as the operator's field manager. Lines that begin with # list the conflicts, the updates that they block, and the fields
-that the operator would release, with their resulting values. Warnings name a renamed port of the Service, which
-refuses connections for a moment, a port that the Service, a probe or a hook would use and the pods would lack, and
-PodDisruptionBudgets that would select the same pods.
+that the operator would release, with their resulting values. Warnings name a port of the Service that would refuse
+requests because its name, number or numeric target changes, a port that any Service, a probe or a hook would use and
+the pods would lack, and PodDisruptionBudgets that would select the same pods.
 
 The result depends on how you apply the file: client-side apply keeps fields that other tools have set in the
 Application, while --server-side decides by field ownership. By default, diff assumes the method that you or a GitOps
@@ -130,7 +131,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 				fmt.Fprintf(o.factory.ErrOut, "Warning: %v\n", err)
 			}
 		}
-		effects, err := operatorapply.SideEffectsOf(outcomes, budgets[namespace])
+		effects, err := operatorapply.SideEffectsOf(outcomes, budgets[namespace], func() children.Services { return state.ListServices(ctx, c.In(namespace)) })
 		if err != nil {
 			return err
 		}

@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rolloutview"
 )
 
@@ -150,7 +151,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		return w.cannotRead(t, r.state.PodsErr, timedOut)
 	case v.Outcome == rollout.Succeeded:
 		t.Print(v, nil)
-		t.Warn(r.state.StaleTargets())
+		warnOfRemovedPorts(ctx, t, r.state)
 		w.succeeded(t, v)
 		return true
 	case v.Outcome == rollout.Pending && !timedOut:
@@ -161,6 +162,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		v = v.TimedOut(w.timeout)
 	}
 	t.Failure(v, pods)
+	warnOfRemovedPorts(ctx, t, r.state)
 	if t.Restoring == 0 {
 		w.total.Failed++
 		if w.rollbackOnFailure && w.rollBack(ctx, t, r.state, v, now) {
@@ -169,6 +171,19 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 	}
 	t.Next(w.factory.Target(t.Namespace), v)
 	return true
+}
+
+// warnOfRemovedPorts prints the references to container ports that a release has removed. The state may be nil.
+func warnOfRemovedPorts(ctx context.Context, t *target, s *state.State) {
+	if s == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	s.ReadServices(ctx, t.client)
+	for _, stale := range s.StaleReferences() {
+		t.Warn(stale.Message)
+	}
 }
 
 func (w *waiter) succeeded(t *target, v rollout.Verdict) {

@@ -47,8 +47,51 @@ func TestTargetPortIsStaleOnlyIfAReleaseRemovedItsContainerPort(t *testing.T) {
 			t.Fatal(err)
 		}
 		releases := children.Releases{Current: pods(c.current), Earlier: []*corev1.PodTemplateSpec{pods(c.earlier)}, IsIncomplete: c.isIncomplete}
-		if got := strings.Join(service.StaleTargets(releases), "; "); (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+		if got := messages(releases.StaleReferences(service, children.Services{})); (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func messages(stale []children.StaleReference) (text string) {
+	for _, reference := range stale {
+		text += reference.Message + "; "
+	}
+	return text
+}
+
+func TestProbesHooksAndOtherServicesAreStaleIfTheyReferToARemovedPort(t *testing.T) {
+	template := func(container string) *corev1.PodTemplateSpec {
+		pods := &corev1.PodTemplateSpec{}
+		if err := yaml.UnmarshalStrict([]byte("{metadata: {labels: {app: web}}, spec: {containers: [{name: app, "+container+"}]}}"), pods); err != nil {
+			t.Fatal(err)
+		}
+		return pods
+	}
+	const moved, renamed = "ports: [{name: app, containerPort: 9090}], ", "ports: [{name: http, containerPort: 8080}], "
+	const selecting = "selector: {app: web}, "
+	for _, c := range []struct{ container, service, want string }{
+		{container: moved + "livenessProbe: {httpGet: {port: 8080}}", want: "The livenessProbe of container app uses port 8080"},
+		{container: moved + "readinessProbe: {tcpSocket: {port: 8080}}", want: "The readinessProbe"},
+		{container: moved + "startupProbe: {grpc: {port: 8080}}", want: "The startupProbe"},
+		{container: moved + "lifecycle: {preStop: {httpGet: {port: 8080}}}", want: "The preStop hook"},
+		{container: moved + "livenessProbe: {httpGet: {port: app}}, readinessProbe: {httpGet: {port: 7000}}"},
+		{container: renamed + "livenessProbe: {httpGet: {port: 8080}}"},
+		{container: moved, service: selecting + "ports: [{port: 80, targetPort: 8080}]", want: "Port 80 of service/other targets TCP port 8080"},
+		{container: moved, service: selecting + "ports: [{port: 8080}]", want: "targets TCP port 8080"},
+		{container: renamed, service: selecting + "ports: [{port: 80, targetPort: app}]", want: "targets TCP port app"},
+		{container: moved, service: selecting + "ports: [{port: 80, targetPort: app}]"},
+		{container: moved, service: "selector: {app: db}, ports: [{port: 8080}]"},
+		{container: moved, service: "ports: [{port: 8080}]"},
+	} {
+		other := corev1.Service{}
+		if err := yaml.UnmarshalStrict([]byte("{metadata: {name: other}, spec: {"+c.service+"}}"), &other); err != nil {
+			t.Fatal(err)
+		}
+		releases := children.Releases{Current: template(c.container), Earlier: []*corev1.PodTemplateSpec{template("ports: [{name: app, containerPort: 8080}]")}}
+		got := messages(releases.StaleReferences(nil, children.Services{Items: []corev1.Service{other}}))
+		if !releases.HasRemovedPort() || (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+			t.Errorf("%s %s: got %q, want %q", c.container, c.service, got, c.want)
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package conversion
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 
@@ -11,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/portref"
 )
 
 // portLayout distributes the ports over the short fields and the partial objects, so that the number of a container port is
@@ -127,12 +127,15 @@ func (l *portLayout) entry(n int) v1alpha1.Port {
 
 // forwardsTo reports whether a port of a Service targets a container port.
 func forwardsTo(exposed *corev1.ServicePort, port corev1.ContainerPort) bool {
-	return cmp.Or(exposed.Protocol, corev1.ProtocolTCP) == cmp.Or(port.Protocol, corev1.ProtocolTCP) &&
-		(exposed.TargetPort == intstr.FromInt32(port.ContainerPort) || port.Name != "" && exposed.TargetPort == intstr.FromString(port.Name))
+	return portref.Reference{Target: exposed.TargetPort, Protocol: exposed.Protocol}.Reaches(port)
 }
 
-// noteRepeatedPorts adds a note for each targetPort in spec.service that repeats the number of a container port.
+// noteRepeatedPorts adds a note for spec.targetPortsByNumber, and for each targetPort in spec.service that repeats the number of a
+// container port.
 func (c *converter) noteRepeatedPorts(app *v1alpha1.Application) {
+	if app.Spec.TargetPortsByNumber {
+		c.note("targetPortsByNumber", "Remove this line before you change a port's number. Otherwise some requests are refused during that rollout.")
+	}
 	var declared []map[string]any
 	for _, container := range c.containers() {
 		declared = append(declared, items(container["ports"])...)

@@ -26,6 +26,9 @@ type SideEffects struct {
 	Renamed []RenamedPort
 	// CanKeepNames is set if the Service would be valid with the old names.
 	CanKeepNames bool
+	// Moved lists the ports of the Service that would get another number. Retargeted lists those that could not reach the old and
+	// the new pods together.
+	Moved, Retargeted []ChangedPort
 	// Warnings are sentences about references to ports that the pods would lack.
 	Warnings []string
 }
@@ -41,7 +44,8 @@ type RenamedPort struct {
 }
 
 // SideEffectsOf returns the side effects of the outcomes for one Application. Budgets are those of its namespace.
-func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget) (effects SideEffects, err error) {
+// It calls listServices only if a container port would be removed.
+func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget, listServices func() children.Services) (effects SideEffects, err error) {
 	var pods, ports *Outcome
 	var deployment *appsv1.Deployment
 	for _, o := range outcomes {
@@ -61,21 +65,34 @@ func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget) (effects SideEff
 	}
 	effects.Overlap = state.FindOverlap(budgets, deployment, nil)
 	if deployment != nil {
-		effects.Warnings, err = portWarnings(pods, ports, deployment)
+		err = effects.addPorts(pods, ports, deployment, listServices)
 	}
 	return effects, err
 }
 
-// portWarnings returns the warnings about references to ports that the next Deployment lacks. The outcome for the Service
-// may be nil.
-func portWarnings(pods, ports *Outcome, next *appsv1.Deployment) ([]string, error) {
-	warnings, _ := children.Check(pods.Child.App, pods.After) // the dry run reports what the API server rejects
+// addPorts adds the effects of the next Deployment's ports. The outcome for the Service may be nil.
+func (e *SideEffects) addPorts(pods, ports *Outcome, next *appsv1.Deployment, listServices func() children.Services) error {
+	e.Warnings, _ = children.Check(pods.Child.App, pods.After) // the dry run reports what the API server rejects
 	before, err := typed[appsv1.Deployment](pods.Before)
-	if err != nil || before == nil || ports == nil {
-		return warnings, err
+	if err != nil || before == nil {
+		return err
 	}
+	var own *children.Child
+	if ports != nil {
+		own = ports.Child
+		if e.Moved, e.Retargeted, err = ports.changedPorts(&before.Spec.Template, &next.Spec.Template); err != nil {
+			return err
+		}
+	}
+	var others children.Services
 	releases := children.Releases{Current: &next.Spec.Template, Earlier: []*corev1.PodTemplateSpec{&before.Spec.Template}}
-	return append(warnings, ports.Child.StaleTargets(releases)...), nil
+	if releases.HasRemovedPort() {
+		others = listServices()
+	}
+	for _, stale := range releases.StaleReferences(own, others) {
+		e.Warnings = append(e.Warnings, stale.Message)
+	}
+	return nil
 }
 
 // budgetsAfter returns the budgets of the namespace after the outcome for one of them.
@@ -110,23 +127,13 @@ func (o *Outcome) renamedPorts() (renamed []RenamedPort, canKeepNames bool, err 
 	return renamed, canKeepNames, nil
 }
 
-// renamedPorts pairs ports by number and protocol. The port with the number main, which is generated from spec.port,
-// may change both its number and its name: it then succeeds the only port that has disappeared.
+// renamedPorts returns the ports whose predecessors have another name. The port with the number main is generated from spec.port.
 func renamedPorts(before, after []corev1.ServicePort, main int32) (renamed []RenamedPort, canKeepNames bool) {
-	indexOf := func(ports []corev1.ServicePort, port corev1.ServicePort) int {
-		return slices.IndexFunc(ports, func(p corev1.ServicePort) bool { return p.Port == port.Port && p.Protocol == port.Protocol })
-	}
-	hasName := func(ports []corev1.ServicePort, name string) bool {
-		return slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return p.Name == name })
-	}
-	gone := slices.DeleteFunc(slices.Clone(before), func(p corev1.ServicePort) bool { return indexOf(after, p) >= 0 || hasName(after, p.Name) })
 	oldNames := sets.Set[string]{}
 	for _, port := range after {
 		oldName := port.Name
-		if n := indexOf(before, port); n >= 0 {
+		if n := predecessor(before, after, port, port.Port == main); n >= 0 {
 			oldName = before[n].Name
-		} else if port.Port == main && len(gone) == 1 && gone[0].Protocol == port.Protocol && !hasName(before, port.Name) {
-			oldName = gone[0].Name
 		}
 		if oldNames.Insert(oldName); oldName != port.Name {
 			renamed = append(renamed, RenamedPort{ServicePort: port, OldName: oldName})

@@ -10,7 +10,7 @@ func TestReferencesListOnlyTheObjectsThatAPodNeedsToStart(t *testing.T) {
 		"{name: d, projected: {sources: [{configMap: {name: pc}}, {secret: {name: ps}}, {secret: {name: o, optional: true}}]}}]"
 	for spec, want := range map[string]string{
 		"serviceAccountName: default, imagePullSecrets: [{name: registry}]":                                                       "[]",
-		"priorityClassName: p, " + inPod("runtimeClassName: r"):                                                                               "[PriorityClass p RuntimeClass r]",
+		"priorityClassName: p, " + inPod("runtimeClassName: r"):                                                                   "[PriorityClass p RuntimeClass r]",
 		"serviceAccountName: web":                                                                                                 "[ServiceAccount web]",
 		"envFrom: [{configMapRef: {name: c}}, {secretRef: {name: s}}, {secretRef: {name: o, optional: true}}]":                    "[ConfigMap c Secret s]",
 		"env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: a}}}, {name: B, valueFrom: {secretKeyRef: {name: s, key: b}}}]": "[Secret s]",

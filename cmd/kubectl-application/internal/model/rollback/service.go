@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
@@ -19,6 +18,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/portref"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -72,17 +72,15 @@ func (p *Plan) servingPods(service *corev1.Service) (serving []*corev1.PodTempla
 
 func (p *Plan) checkPorts(service *corev1.Service, restored *corev1.PodTemplateSpec, current, serving []*corev1.PodTemplateSpec) error {
 	for _, port := range service.Spec.Ports {
-		if port.TargetPort.Type == intstr.Int {
-			port.TargetPort.IntVal = cmp.Or(port.TargetPort.IntVal, port.Port)
-		}
-		declares := func(pods *corev1.PodTemplateSpec) bool { return declaresTarget(pods, port) }
+		reference := portref.Of(port).Among(slices.Concat(current, serving)...)
+		declares := reference.IsDeclaredBy
 		name := p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", portKey("port", port.Port, port.Protocol)))
-		target := printable.Text(port.TargetPort.String())
+		target := printable.Text(reference.Target.String())
 		switch {
 		case declares(restored):
 		case slices.ContainsFunc(serving, declares):
 			return fmt.Errorf("%s targets the container port %s, which the revision lacks: change its targetPort or remove the port first", name, target)
-		case port.TargetPort.Type == intstr.String, slices.ContainsFunc(current, declares):
+		case !reference.IsNumber(), slices.ContainsFunc(current, declares):
 			p.warn("%s targets the container port %s, which revision %d lacks: change its targetPort or remove the port", name, target, p.number)
 		default: // containers need not declare their ports
 			p.warn("port %d of Service %s targets port %s, which no container declares: check that revision %d listens on it",
@@ -90,16 +88,6 @@ func (p *Plan) checkPorts(service *corev1.Service, restored *corev1.PodTemplateS
 		}
 	}
 	return nil
-}
-
-// declaresTarget reports whether a container declares the targetPort of a Service's port.
-func declaresTarget(pods *corev1.PodTemplateSpec, port corev1.ServicePort) bool {
-	if port.TargetPort.Type == intstr.String {
-		return len(reach.WithoutTarget(&corev1.ServiceSpec{Ports: []corev1.ServicePort{port}}, pods)) == 0
-	}
-	return slices.ContainsFunc(slices.Concat(pods.Spec.Containers, pods.Spec.InitContainers), func(c corev1.Container) bool {
-		return slices.ContainsFunc(c.Ports, func(declared corev1.ContainerPort) bool { return declared.ContainerPort == port.TargetPort.IntVal })
-	})
 }
 
 func portKey(name string, number int32, protocol corev1.Protocol) *value.FieldList {

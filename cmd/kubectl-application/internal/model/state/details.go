@@ -25,6 +25,7 @@ func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
 	err := errors.Join(s.ReadPods(ctx, c), s.ReadEvents(ctx, c))
 	budgets, budgetsErr := ReadBudgets(ctx, c)
 	s.Budgets, s.BudgetsErr = budgets[s.App.Namespace], budgetsErr
+	s.ReadServices(ctx, c)
 	s.readAutoscaler(ctx, c)
 	s.readPodEvents(ctx, c)
 	ReadEndpoints(ctx, c, s)

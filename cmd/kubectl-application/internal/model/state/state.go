@@ -56,6 +56,8 @@ type State struct {
 	// Each set them.
 	Budgets    []Budget
 	BudgetsErr error
+	// Services are those of the namespace, if a release has removed a container port. ReadServices and ReadDetails set them.
+	Services children.Services
 	// Events concern the Application and its children. ReadEvents sets them.
 	Events []corev1.Event
 }

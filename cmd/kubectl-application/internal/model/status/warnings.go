@@ -65,18 +65,21 @@ func warnings(target shell.Target, s *state.State, conflicting []conflicts.Confl
 
 // portWarnings warns about references to ports that the pods lack.
 func portWarnings(target shell.Target, s *state.State) (all []Warning) {
-	add := func(reason string, messages []string) {
-		for _, message := range messages {
-			all = append(all, Warning{
-				Reason: reason, Message: message + ".",
-				Remedy: Next{Why: "correct the spec, and its file", Command: target.Kubectl("edit", spec.Reference(s.App.Name))},
-			})
+	editSpec := Next{Why: "correct the spec, and its file", Command: target.Kubectl("edit", spec.Reference(s.App.Name))}
+	for _, stale := range s.StaleReferences() {
+		w := Warning{Reason: "StaleTargetPort", Message: stale.Message + ".", Remedy: editSpec}
+		if stale.IsUnchecked {
+			w.Reason, w.Remedy = causeUnreadable, Next{Why: "check the targets of the Services", Command: target.Kubectl("describe", "services")}
+		} else if stale.Service != "" {
+			w.Remedy = Next{Why: "correct the Service, and its manifest", Command: target.Kubectl("edit", "service/"+stale.Service)}
 		}
+		all = append(all, w)
 	}
-	add("StaleTargetPort", s.StaleTargets())
 	if deployment, err := s.Child(appobject.Deployment); err == nil && deployment.IsManaged() {
 		unknown, _ := children.Check(s.App, deployment.Live) // the API server has accepted the live object
-		add("UnknownPortName", unknown)
+		for _, message := range unknown {
+			all = append(all, Warning{Reason: "UnknownPortName", Message: message + ".", Remedy: editSpec})
+		}
 	}
 	return all
 }

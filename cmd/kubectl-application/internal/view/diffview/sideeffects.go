@@ -21,6 +21,12 @@ func (p *Printer) WarnOfSideEffects(app *v1alpha1.Application, effects operatora
 	for _, warning := range effects.Warnings {
 		comment(&b, "%s %s.", lead, warning)
 	}
+	for i := range effects.Moved {
+		warnOfMovedPort(&b, lead, app, &effects.Moved[i])
+	}
+	for i := range effects.Retargeted {
+		warnOfRetargetedPort(&b, lead, app, &effects.Retargeted[i])
+	}
 	if len(effects.Renamed) > 0 {
 		var changes []string
 		for _, port := range effects.Renamed {
@@ -47,20 +53,16 @@ func adviseOldNames(b *strings.Builder, app *v1alpha1.Application, renamed []ope
 	}
 	comment(b, "To avoid that, keep the old name by merging this into the spec:")
 	var pinned []string
-	ports := app.Ports()
 	for _, port := range renamed {
-		switch entry := port.SpecPort - len(ports) + len(app.Spec.AdditionalPorts); {
-		case !hasShortField || port.SpecPort < 0:
-			protocol := ""
-			if port.Protocol != corev1.ProtocolTCP {
-				protocol = ", protocol: " + string(port.Protocol)
-			}
-			pinned = append(pinned, fmt.Sprintf("{port: %d%s, name: %q}", port.Port, protocol, port.OldName))
-		case entry < 0:
-			comment(b, "  servicePortName: %q", port.OldName)
-		default:
-			comment(b, "  servicePortName: %q  # in additionalPorts[%d], the entry for port %d", port.OldName, entry, ports[port.SpecPort].Port)
+		if hasShortField && port.SpecPort >= 0 {
+			comment(b, "  servicePortName: %q%s", port.OldName, entryOf(app, port.SpecPort))
+			continue
 		}
+		protocol := ""
+		if port.Protocol != corev1.ProtocolTCP {
+			protocol = ", protocol: " + string(port.Protocol)
+		}
+		pinned = append(pinned, fmt.Sprintf("{port: %d%s, name: %q}", port.Port, protocol, port.OldName))
 	}
 	if len(pinned) > 0 {
 		comment(b, "  service: {spec: {ports: [%s]}}", strings.Join(pinned, ", "))

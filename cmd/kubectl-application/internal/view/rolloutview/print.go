@@ -42,11 +42,9 @@ func (p *Progress) Print(v rollout.Verdict, pods []rollout.PodFailure) {
 	}
 }
 
-// Warn prints warnings about a release that has rolled out.
-func (p *Progress) Warn(warnings []string) {
-	for _, warning := range warnings {
-		fmt.Fprintf(p.ErrOut, "Warning: %s: %s.\n", p, printable.Text(warning))
-	}
+// Warn prints a warning about a release that has ended.
+func (p *Progress) Warn(warning string) {
+	fmt.Fprintf(p.ErrOut, "Warning: %s: %s.\n", p, printable.Text(warning))
 }
 
 // Failure prints the cause of a failed rollout, and the current pod failures.

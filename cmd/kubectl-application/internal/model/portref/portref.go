@@ -1,0 +1,69 @@
+// Package portref decides which container port a Service's port, a probe or a hook reaches.
+package portref
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+)
+
+// Reference names a container port.
+type Reference struct {
+	Target intstr.IntOrString
+	// Protocol defaults to TCP.
+	Protocol corev1.Protocol
+
+	ignoresProtocol bool
+}
+
+// Of returns the reference of a Service's port. Without a targetPort, that is the port's own number.
+func Of(port corev1.ServicePort) Reference {
+	return Reference{Target: cmp.Or(port.TargetPort, intstr.FromInt32(port.Port)), Protocol: cmp.Or(port.Protocol, corev1.ProtocolTCP)}
+}
+
+// IsNumber reports whether the reference is by number, and not by name.
+func (r Reference) IsNumber() bool { return r.Target.Type == intstr.Int }
+
+// Reaches reports whether the reference leads to a container port.
+func (r Reference) Reaches(port corev1.ContainerPort) bool {
+	return (r.ignoresProtocol || cmp.Or(r.Protocol, corev1.ProtocolTCP) == cmp.Or(port.Protocol, corev1.ProtocolTCP)) &&
+		(r.Target == intstr.FromInt32(port.ContainerPort) || port.Name != "" && r.Target == intstr.FromString(port.Name))
+}
+
+// In returns the declared port of some pods that the reference reaches, if there is one.
+func (r Reference) In(pods *corev1.PodTemplateSpec) (corev1.ContainerPort, bool) {
+	ports := Declared(pods)
+	if n := slices.IndexFunc(ports, r.Reaches); n >= 0 {
+		return ports[n], true
+	}
+	return corev1.ContainerPort{}, false
+}
+
+// IsDeclaredBy reports whether the reference reaches a declared port of some pods.
+func (r Reference) IsDeclaredBy(pods *corev1.PodTemplateSpec) bool {
+	_, found := r.In(pods)
+	return found
+}
+
+// Among returns the reference by which to compare several releases. If none of them declares a number with its protocol, the
+// number alone decides, because manifests often omit the protocol of a UDP port.
+func (r Reference) Among(releases ...*corev1.PodTemplateSpec) Reference {
+	r.ignoresProtocol = r.IsNumber() && !slices.ContainsFunc(releases, r.IsDeclaredBy)
+	return r
+}
+
+// Declared returns the ports of the containers and sidecars of some pods.
+func Declared(pods *corev1.PodTemplateSpec) (ports []corev1.ContainerPort) {
+	for i := range pods.Spec.Containers {
+		ports = append(ports, pods.Spec.Containers[i].Ports...)
+	}
+	for i := range pods.Spec.InitContainers {
+		if c := &pods.Spec.InitContainers[i]; ptr.Deref(c.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways {
+			ports = append(ports, c.Ports...)
+		}
+	}
+	return ports
+}
