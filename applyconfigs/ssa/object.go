@@ -27,7 +27,8 @@ import (
 //
 // FromObject drops the status, the metadata that the API server sets, nil values, and zero non-pointer fields that are tagged omitempty or
 // omitzero, such as "targetPort: 0" and "resources: {}". It keeps pointers, list items, map values and fields without those tags, so
-// "emptyDir: {}" and "ingress: [{}]" keep their meaning. It adds no default. An unstructured object has no tags, so it keeps its zero values.
+// "emptyDir: {}" and "ingress: [{}]" keep their meaning. A zero struct that is tagged omitempty stays if it has such a field, as in
+// "tls: {enabled: false}", because Create stores that too. It adds no default. An unstructured object has no tags, so it keeps its zero values.
 //
 // Pass an object that you have built. One that was read from the API server also has the defaults and the values of other managers, and
 // the apply would claim them all.
@@ -35,7 +36,8 @@ import (
 // The result cannot express these values; use a generated apply configuration, or client.ApplyConfigurationFromUnstructured:
 //   - 0, false, "" or an empty list or map in a non-pointer omitempty field. The field is released instead, so it gets its default or keeps
 //     the value of another manager.
-//   - A zero struct in such a field, such as a Duration of 0s, or the "{}" that makes a custom resource get the defaults inside it.
+//   - In such a field, a zero struct with its own encoding, such as a Duration of 0s, or the "{}" that makes a custom resource get the
+//     defaults inside it.
 //   - null, except as a list item or inside a type with its own JSON encoding, such as runtime.RawExtension.
 //   - The absence of a non-pointer field without those tags. Its zero value is applied and owned.
 //   - A status, even for a kind without the status subresource.
@@ -143,10 +145,13 @@ func dropUnsetFields(v reflect.Value, fields map[string]jsonField, members map[s
 			continue
 		}
 		dropUnset(value, member)
-		// Package json never omits a struct for omitempty. One that has only empty lists and maps is as unset as a zero one.
+		// Package json never omits a struct for omitempty. One with a member left, such as a required false, is kept as Create keeps it.
 		inner, isObject := member.(map[string]any)
-		if member == nil || field.omitEmpty && value.Kind() == reflect.Struct &&
-			(value.IsZero() || isObject && len(inner) == 0 && !layoutOf(value.Type()).encodesItself) {
+		isUnset := isObject && len(inner) == 0
+		if layoutOf(value.Type()).encodesItself {
+			isUnset = value.IsZero()
+		}
+		if member == nil || field.omitEmpty && value.Kind() == reflect.Struct && isUnset {
 			delete(members, name)
 		}
 	}

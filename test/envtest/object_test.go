@@ -34,6 +34,12 @@ type typedShape struct {
 		Set   []string             `json:"set,omitzero"`
 		Map   map[string]string    `json:"map,omitempty"`
 		Free  runtime.RawExtension `json:"free,omitempty"`
+		// The CRD defaults tls to {}, and its field enabled to true.
+		Listener *struct {
+			TLS struct {
+				Enabled bool `json:"enabled"`
+			} `json:"tls,omitempty"`
+		} `json:"listener,omitempty"`
 	} `json:"spec"`
 }
 
@@ -70,6 +76,7 @@ var typedSubjects = []struct{ apiVersion, kind, manifest string }{
 	{"rbac.authorization.k8s.io/v1", "RoleBinding", "{roleRef: {kind: Role, name: r}, subjects: [{kind: User, name: u}]}"},
 	{"coordination.k8s.io/v1", "Lease", "{spec: {renewTime: '2026-01-02T03:04:05.000006Z'}}"},
 	{shape.GroupVersion().String(), shape.Kind, "{}"},
+	{shape.GroupVersion().String(), shape.Kind, "{spec: {listener: {tls: {enabled: false}}}}"},
 	{shape.GroupVersion().String(), shape.Kind, `{spec: {text: "", count: 9007199254740993, set: [], map: {a: ""}, free: {a: {}, b: [0]}}}`},
 }
 

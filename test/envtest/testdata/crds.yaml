@@ -94,6 +94,10 @@ spec:
                 set: {type: array, nullable: true, x-kubernetes-list-type: set, items: {type: string}}
                 map: {type: object, nullable: true, additionalProperties: {type: string}}
                 free: {type: object, x-kubernetes-preserve-unknown-fields: true}
+                listener:
+                  type: object
+                  properties:
+                    tls: {type: object, default: {}, properties: {enabled: {type: boolean, default: true}}}
 ---
 # A Portal validates its listeners as a Gateway does: they have required fields, and a rule compares them with each other.
 apiVersion: apiextensions.k8s.io/v1

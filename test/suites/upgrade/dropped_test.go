@@ -141,7 +141,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Expect(err).NotTo(HaveOccurred())
 		Expect(printed).To(HaveLen(1))
 		command := regexp.MustCompile(`kubectl get .*`).FindString(printed[0])
-		readme, err := os.ReadFile("../../../deploy/docs/upgrade.md")
+		readme, err := os.ReadFile("../../../deploy/docs/troubleshooting.md")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(strings.Join(strings.Fields(string(readme)), " ")).To(ContainSubstring(
 			strings.NewReplacer("appl forgotten", "appl web", "--namespace "+namespace, "--namespace shop").Replace(command)))
