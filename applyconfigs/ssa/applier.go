@@ -65,7 +65,7 @@ type Options struct {
 	// refused with [ErrNotControlled]. An owner that is being deleted neither gets nor adopts an object.
 	Owner client.Object
 	// Adopt accepts an existing object that has no controller, but never one that has another controller or is being deleted.
-	// See Applier.APIReader.
+	// The garbage collector deletes an adopted object with its owner. See Applier.APIReader.
 	Adopt bool
 	// Prune names the kinds, as empty lists, of which ApplySet deletes the objects that the owner controls and the set lacks.
 	Prune []client.ObjectList

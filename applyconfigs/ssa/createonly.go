@@ -24,6 +24,9 @@ import (
 // map. A marked struct, list or list item is kept as a whole. In a Secret, data and stringData name the same fields. It is an error if the
 // child lacks a marked field.
 //
+// A generated value belongs in one marked field. A second field that is derived from it would not match the stored value; details.md
+// has a recipe for that.
+//
 // Without fields, the whole child is create-only: an existing object gets only its owner reference.
 //
 // Pass the result to [Applier.ApplySet] or [Applier.Apply]. Any other use is an error, because it would ignore the marks. A nil child stays nil.

@@ -103,7 +103,8 @@ func checkControl(owner, live client.Object, adopt bool) error {
 				ErrNotControlled, printable.Text(controller.Kind), controller.Name, printable.Text(string(controller.UID)))
 		case takeover.Adoptable:
 			if !adopt {
-				return fmt.Errorf("%w: it has no controller: delete it, use another name, or set Options.Adopt", ErrNotControlled)
+				return fmt.Errorf("%w: it has no controller: if a user has supplied it, leave it out of the set. Otherwise delete it, use another name, "+
+					"or set Options.Adopt: an adopted object is deleted with its owner", ErrNotControlled)
 			}
 		}
 	}

@@ -24,15 +24,35 @@ func TestGuideShowsTheCompiledShortPath(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	_, afterImports, _ := strings.Cut(string(source), "\n)\n\n")
+	if diff := cmp.Diff(afterImports, goBlocks(string(guide))); diff != "" {
+		t.Errorf("the Go blocks of migrating.md differ from the short path (-code +guide):\n%s", diff)
+	}
+}
+
+func TestRecipesShowTheTestedCode(t *testing.T) {
+	page, err := os.ReadFile("details.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, err := os.ReadFile("example/internal/shortpath/secrets.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, afterImports, _ := strings.Cut(string(source), "\n)\n\n")
+	if diff := cmp.Diff(afterImports, goBlocks(string(page))); diff != "" {
+		t.Errorf("the Go blocks of details.md differ from secrets.go (-code +page):\n%s", diff)
+	}
+}
+
+// goBlocks returns the Go code of a page, with an empty line between its blocks.
+func goBlocks(page string) string {
 	var blocks []string
-	for _, rest := range strings.Split(string(guide), "```go\n")[1:] {
+	for _, rest := range strings.Split(page, "```go\n")[1:] {
 		block, _, _ := strings.Cut(rest, "```")
 		blocks = append(blocks, block)
 	}
-	_, afterImports, _ := strings.Cut(string(source), "\n)\n\n")
-	if diff := cmp.Diff(afterImports, strings.Join(blocks, "\n")); diff != "" || len(blocks) == 0 {
-		t.Errorf("the Go blocks of migrating.md differ from the short path (-code +guide):\n%s", diff)
-	}
+	return strings.Join(blocks, "\n")
 }
 
 // between returns the text of a file from the first start marker to the next end marker.

@@ -1,4 +1,4 @@
-// Package shortpath is the code of the migration guide: an operator that has moved to package ssa and has kept its typed builders.
+// Package shortpath is the code of the migration guide and of its recipes: an operator that has moved to package ssa and has kept its typed builders.
 // The Store operator does not use it, so delete it from a copy.
 package shortpath
 
