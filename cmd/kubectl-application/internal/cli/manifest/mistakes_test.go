@@ -45,6 +45,11 @@ func TestWrongValueIsExplainedWithTheFormToWrite(t *testing.T) {
 		"resources: {requests: {cpu: 2 cores}}":     "spec.resources.requests.cpu must be a quantity: write a number with an optional unit, such as 500m",
 		"resources: {requests: {cpu: {amount: 1}}}": "spec.resources.requests.cpu must be a quantity: write a number with an optional unit",
 
+		"strategy: Recreate":                              "spec.strategy must be an object, not a string: write strategy: {type: Recreate}",
+		"strategy: {maxUnavailable: 0}":                   "write spec.strategy.rollingUpdate.maxUnavailable instead",
+		"readinessProbe: {path: /}":                       "write spec.readinessProbe.httpGet.path instead",
+		"additionalPorts: [{port: 80, targetPort: 8080}]": "write the container's port as port, and the Service's as servicePort",
+
 		`port: "80", args: a`: `spec.args must be a list, not a string: write args: ["..."]; spec.port must be a whole number`,
 	} {
 		if got := readError(t, withFields(fields)); !strings.Contains(got, want) || strings.Contains(got, "secret") {

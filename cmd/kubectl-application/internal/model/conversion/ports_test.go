@@ -2,6 +2,7 @@ package conversion
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -125,6 +126,10 @@ func TestContainerPortsAreWrittenOnce(t *testing.T) {
 				t.Fatal(err)
 			}
 			expectSpec(t, printed(t, result), tc.want)
+			isCommented := slices.ContainsFunc(result.Notes, func(n Note) bool { return n.Field == "targetPortsByNumber" })
+			if isCommented != result.App.Spec.TargetPortsByNumber {
+				t.Errorf("targetPortsByNumber has a comment: %t", isCommented)
+			}
 			var note string
 			for _, n := range result.Notes {
 				if n.Field == "service" {

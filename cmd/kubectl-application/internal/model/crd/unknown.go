@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -48,6 +50,12 @@ func (s *Schema) suggest(path string) string {
 			return "; write spec." + other + "." + name + " instead"
 		}
 	}
+	if _, isPort := parent.Properties["servicePort"]; isPort && name == "targetPort" {
+		return "; write the container's port as port, and the Service's as servicePort"
+	}
+	if inner := nestedIn(&parent, strings.TrimSuffix(path, name), name); len(names) > 2 && len(inner) > 0 {
+		return "; write " + printable.Line(strings.Join(inner, " or "), maxProblemLength) + " instead"
+	}
 	if similar != "" {
 		return similar
 	}
@@ -55,6 +63,16 @@ func (s *Schema) suggest(path string) string {
 		return "; did you mean " + strings.Join(others, " or ") + "?"
 	}
 	return "; if the operator supports this field, update the plugin"
+}
+
+// nestedIn returns the paths at which a name exists one level below an object, whose own path ends with a dot.
+func nestedIn(object *structuralschema.Structural, path, name string) (found []string) {
+	for _, field := range slices.Sorted(maps.Keys(object.Properties)) {
+		if _, exists := object.Properties[field].Properties[name]; exists {
+			found = append(found, path+field+"."+name)
+		}
+	}
+	return found
 }
 
 // otherSpellings returns the fields that are a name with or without a qualifier, such as secretName for name, or port for

@@ -69,6 +69,9 @@ var literals = map[string]*regexp.Regexp{
 	integerType: regexp.MustCompile(`^-?(0|[1-9][0-9]{0,9})$`), booleanType: regexp.MustCompile(`^(true|false)$`),
 }
 
+// typeValue matches the values of a field named type, such as Recreate.
+var typeValue = regexp.MustCompile(`^([A-Z][a-z]{1,15}){1,3}$`)
+
 // valueProblem returns the words that follow "must be", or "" if the value has the right type.
 func valueProblem(path string, schema *structuralschema.Structural, value any) string {
 	got, want := typeOf(value), schema.Type
@@ -89,6 +92,8 @@ func valueProblem(path string, schema *structuralschema.Structural, value any) s
 		return problem + ": put the value in quotes"
 	case literals[want] != nil && literals[want].MatchString(text):
 		return problem + ": write " + label + text + ", without quotes"
+	case schema.Properties["type"].Type == stringType && typeValue.MatchString(text):
+		return problem + ": write " + label + "{type: " + text + "}"
 	}
 	return problem + ": write " + label + form(schema)
 }

@@ -58,6 +58,8 @@ type ReleasedField struct {
 	Path fieldpath.Path
 	// Effect describes the effect on the field's value, such as "is removed".
 	Effect string
+	// IsAllocated is set if the API server chooses a new value, for which a dry run has only a placeholder.
+	IsAllocated bool
 }
 
 // Differs reports whether the live child differs from its desired state, including in yielded fields.

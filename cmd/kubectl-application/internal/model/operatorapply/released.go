@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -12,6 +13,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
+
+// allocatedFields are the fields of a Service that have no default, because the API server allocates their values.
+var allocatedFields = []string{"nodePort", "healthCheckNodePort", "clusterIP", "clusterIPs"}
+
+const isAllocated = "is allocated by the API server"
 
 // releasedFields returns the fields that the operator would stop applying, each with the effect on its value.
 func releasedFields(outcome *Outcome, plan *ssa.Plan) ([]ReleasedField, error) {
@@ -32,7 +38,7 @@ func releasedFields(outcome *Outcome, plan *ssa.Plan) ([]ReleasedField, error) {
 		}
 		then, err := effectOfRelease(outcome, path, managed, handedOver)
 		failure = errors.Join(failure, err)
-		all = append(all, ReleasedField{Field: path.String(), Path: path.Copy(), Effect: then})
+		all = append(all, ReleasedField{Field: path.String(), Path: path.Copy(), Effect: then, IsAllocated: then == isAllocated})
 	})
 	return all, failure
 }
@@ -55,6 +61,12 @@ func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfield
 		if owner.Manager != operator {
 			return fmt.Sprintf("keeps its value, which %q owns too", owner.Name), nil
 		}
+	}
+	if name := path[len(path)-1].FieldName; outcome.After.GetKind() == "Service" && name != nil && slices.Contains(allocatedFields, *name) {
+		if reflect.DeepEqual(after, outcome.Child.LiveAt(path)) {
+			return "keeps its value, which is allocated", nil
+		}
+		return isAllocated, nil
 	}
 	return "falls back to the API server's default", nil
 }

@@ -46,7 +46,11 @@ func (o *report) comments(target shell.Target, hide bool) string {
 		comment(&b, "#   %s: %s", when, command)
 	}
 	for _, field := range o.Released {
-		comment(&b, "#   released: %s %s%s", field.Field, field.Effect, o.value(field.Path, hide))
+		value := ""
+		if !field.IsAllocated {
+			value = o.value(field.Path, hide)
+		}
+		comment(&b, "#   released: %s %s%s", field.Field, field.Effect, value)
 	}
 	return b.String()
 }
@@ -94,6 +98,13 @@ func (o *report) documents(hide bool) (before, after []byte, err error) {
 	}
 	if o.Effect == operatorapply.Created {
 		a = o.withoutAllocations(a)
+	}
+	for _, field := range o.Released {
+		if last := len(field.Path) - 1; field.IsAllocated {
+			a = a.DeepCopy()
+			parent, _ := ownership.ValueAt(a.Object, field.Path[:last]).(map[string]any)
+			delete(parent, *field.Path[last].FieldName)
+		}
 	}
 	after, err = document(a)
 	return before, after, err
