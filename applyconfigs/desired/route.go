@@ -76,7 +76,9 @@ func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
 				rejection.Type, printable.Line(rejection.Reason, maxReason), name)
 			return o
 		case !accepted && o.Unreachable == "":
-			o.Unreachable, o.Warning = v1alpha1.ReasonRoutePending, "has no status from "+name+" yet: check that it exists, and that its controller runs"
+			namespace := ptr.Deref(parent.Namespace, gatewayv1.Namespace(live.Namespace))
+			o.Unreachable = v1alpha1.ReasonRoutePending
+			o.Warning = fmt.Sprintf("has no status from %s yet: check that it exists in namespace %s, and that its controller runs", name, namespace)
 		}
 	}
 	return o

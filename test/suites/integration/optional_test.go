@@ -133,7 +133,7 @@ var _ = Describe("spec.route", func() {
 			ContainSubstring("the component routes")))
 		grantRoutes(ctx)
 		Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.Address", "shop.example"),
-			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRoutePending, ContainSubstring("Gateway public"))))
+			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRoutePending, ContainSubstring("Gateway public yet: check that it exists in namespace "+namespace))))
 		rule := mustGet(ctx, route).Spec.Rules[0]
 		Expect(rule.Matches[0].Path.Value).To(HaveValue(Equal("/cart")))
 		Expect(rule.BackendRefs).
