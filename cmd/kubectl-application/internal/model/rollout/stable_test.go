@@ -120,8 +120,8 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			s.Pods[0].Spec.InitContainers = []corev1.Container{{Name: "side", LivenessProbe: &corev1.Probe{InitialDelaySeconds: delay}}}
 		}
 	}
-	timeout := func(seconds time.Duration) func(*Tracker) {
-		return func(t *Tracker) { t.Timeout = seconds * time.Second }
+	timeout := func(seconds int) func(*Tracker) {
+		return func(t *Tracker) { t.Timeout = time.Duration(seconds) * time.Second }
 	}
 	noPods := func(s *state.State) { s.Pods, s.PodsErr = nil, errors.New("forbidden") }
 	completionOf := func(name string) edit {
