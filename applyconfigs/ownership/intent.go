@@ -112,8 +112,11 @@ func (i *Intent) Object() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: runtime.DeepCopyJSON(i.content())}
 }
 
-// content returns the configuration itself, not a copy.
+// content returns the configuration itself, not a copy. The zero Intent has none.
 func (i *Intent) content() map[string]any {
+	if i.config == nil {
+		return nil
+	}
 	content, _ := i.config.AsValue().Unstructured().(map[string]any)
 	return content
 }
