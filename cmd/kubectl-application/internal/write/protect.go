@@ -39,7 +39,7 @@ func (w *Writer) Protect(ctx context.Context, protections []tools.Protection, in
 	return nil
 }
 
-// leaveApplySet removes the label of kubectl's ApplySet, whoever owns it. The UID keeps the patch from a re-created object.
+// leaveApplySet removes the label of kubectl's ApplySet, whoever owns it. The patch fails if the object has a new UID.
 func (w *Writer) leaveApplySet(ctx context.Context, reviewed *unstructured.Unstructured) error {
 	body := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{%q:null}}}`, reviewed.GetUID(), tools.ApplySetLabel)
 	response := reviewed.DeepCopy()

@@ -72,7 +72,7 @@ func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget, listServices fun
 
 // addPorts adds the effects of the next Deployment's ports. The outcome for the Service may be nil.
 func (e *SideEffects) addPorts(pods, ports *Outcome, next *appsv1.Deployment, listServices func() children.Services) error {
-	e.Warnings, _ = children.Check(pods.Child.App, pods.After) // the dry run reports what the API server rejects
+	e.Warnings, _ = children.Check(pods.Child.App, pods.After) // the dry run reports the API server's validation errors
 	before, err := typed[appsv1.Deployment](pods.Before)
 	if err != nil || before == nil {
 		return err
