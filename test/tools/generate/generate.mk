@@ -4,7 +4,8 @@ generators := $(addprefix $(TOOLS)/,controller-gen applyconfiguration-gen client
 
 API := $(MODULE)/apis/application/v1alpha1
 # The output directory of the Go generators, from which the results are copied into the source tree.
-GENERATED := $(BIN)/generated
+# The underscore hides the folder from ./..., so that builds and linters skip it.
+GENERATED := $(BIN)/_generated
 CLIENT := $(MODULE)/apis/client
 
 # Deep copies, the CRD and the RBAC roles come from the Go types and their markers. The plugin embeds a copy of the CRD.
