@@ -60,7 +60,7 @@ var _ = Describe("The manual's recipes", Label(onSite), func() {
 var recipeChecks = map[string]func(context.Context, recipeResult){
 	"Releases that drop no request": func(ctx context.Context, r recipeResult) {
 		main, deployment := r.pod.Containers[0], &appsv1.Deployment{}
-		Expect(main.ReadinessProbe.HTTPGet.Port.IntVal).To(Equal(main.Ports[0].ContainerPort))
+		Expect(main.ReadinessProbe.HTTPGet.Port.String()).To(Equal(main.Ports[0].Name))
 		Expect(main.Lifecycle.PreStop.Sleep.Seconds).To(And(BeNumerically(">", 0), BeNumerically("<", *r.pod.TerminationGracePeriodSeconds)))
 		r.get(ctx, "web", deployment)
 		Expect(deployment.Spec.MinReadySeconds).To(BeEquivalentTo(5))
