@@ -5,14 +5,14 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
 // maxUnready is how long most pods of a new revision may be unready, after they were ready, before it counts as crashed.
-// Like the other limits in this file, it is lower than that of kubectl application wait, so that the mark precedes a rollback.
+// Like the other limits for a crash, it is lower than that of kubectl application wait, so that the mark precedes a rollback.
 const maxUnready = 30 * time.Second
 
 // counts are the numbers of a Deployment's pods.
@@ -40,6 +40,11 @@ type falls struct {
 	// due is the time of the next list, or zero. listed is the time of the previous one, and interval the back-off after it.
 	due, listed time.Time
 	interval    time.Duration
+	// lost is the sum of the falls, in pods.
+	lost int32
+	// pods are those of the last list. mostLostReadiness is set if most of them have lost their readiness, each at its own time.
+	pods              map[types.UID]readiness
+	mostLostReadiness bool
 }
 
 // observe records the counts of a Deployment. The revision is 0 if falls no longer matter.
@@ -50,7 +55,11 @@ func (f *falls) observe(d *appsv1.Deployment, revision int64, now time.Time) {
 		}
 	}
 	current := countsOf(d)
-	switch isFall := current.isFallFrom(f.last); {
+	isFall := current.isFallFrom(f.last)
+	if isFall {
+		f.lost += f.last.available - current.available
+	}
+	switch {
 	case isFall && f.count == 0:
 		f.count, f.due = 1, now.Add(maxUnready)
 	case isFall:
@@ -72,38 +81,23 @@ func (f *falls) takeDue(now time.Time) bool {
 	return true
 }
 
-// tally counts the listed pods of a Deployment by their health.
-type tally struct {
-	active int32
-	// unready counts the pods that are unready after having been ready, and longUnready those that have been so for maxUnready.
-	unready, longUnready int32
-	// hasRestartedTwice is set if a failing pod has a container that has restarted twice, or is about to.
-	hasRestartedTwice bool
-	// isSample is set if the Deployment has more pods than were listed.
-	isSample bool
-}
-
-func (t *tally) add(pods []corev1.Pod, now time.Time) {
-	for i := range pods {
-		pod := &pods[i]
-		t.active++
-		if since := podhealth.UnreadySince(pod); !since.IsZero() {
-			if t.unready++; now.Sub(since) >= maxUnready {
-				t.longUnready++
-			}
+// compare finds the pods that have lost their readiness, including those that have regained it since the last list. It only
+// tests a pod's times for equality, so the clock of its node does not matter.
+func (f *falls) compare(d *appsv1.Deployment, listed *tally) {
+	if f.count == 0 {
+		return
+	}
+	count := int32(0)
+	for uid, pod := range listed.pods {
+		before := f.pods[uid]
+		if pod.wasLost || before.wasLost || !before.since.IsZero() && !before.since.Equal(pod.since) {
+			listed.pods[uid] = readiness{wasLost: true}
+			count++
 		}
-		t.hasRestartedTwice = t.hasRestartedTwice || podhealth.IsFailing(pod, now) && slices.ContainsFunc(podhealth.Inspect(pod, now), func(f podhealth.Finding) bool {
-			return f.Exit != nil && (f.Container.RestartCount > 1 || f.Container.RestartCount == 1 && f.Container.State.Running == nil)
-		})
 	}
+	f.pods, f.mostLostReadiness = listed.pods, listed.isMost(d, count)
 }
 
-// showsCrash reports whether the pods have stopped serving. If the falls have caused the list, it does not matter for how
-// long the pods have been unready.
-func (t *tally) showsCrash(d *appsv1.Deployment, isAfterFall bool) bool {
-	all := ptr.Deref(d.Spec.Replicas, 1)
-	if t.isSample {
-		all = min(all, t.active)
-	}
-	return t.hasRestartedTwice || 2*t.longUnready > all || isAfterFall && 2*t.unready > all
-}
+// flapInTurn reports whether most pods have lost their readiness, and there were more losses than replicas. A rolling update
+// starts its pods one after another, so most of them may never be unready at the same moment.
+func (f *falls) flapInTurn() bool { return f.mostLostReadiness && f.lost > f.last.desired }

@@ -68,8 +68,8 @@ func (m *Memory) CountFalls(deployment *appsv1.Deployment, revision int64, now t
 	m.falls.observe(deployment, revision, now)
 }
 
-// HasCrashed reports whether the last call of Cause has listed the pods, and found that they have stopped serving.
-func (m *Memory) HasCrashed() bool { return m.hasCrashed }
+// HasCrashed reports whether the last calls of CountFalls and Cause have found that the pods have stopped serving.
+func (m *Memory) HasCrashed() bool { return m.hasCrashed || m.falls.flapInTurn() }
 
 type progress struct {
 	uid                types.UID
@@ -111,8 +111,10 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 	found, err := inspect(ctx, api, deployment, now)
 	if err != nil {
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
+	} else {
+		m.falls.compare(deployment, &found.tally)
+		m.hasCrashed = found.showsCrash(deployment, isAfterFall)
 	}
-	m.hasCrashed = err == nil && found.showsCrash(deployment, isAfterFall)
 	if !isDue {
 		return m.cause
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -260,6 +262,12 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 		"restarts during the back-off": {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ru", 1}, {4, "rr", 1}, {5, "ur", 1}, {18, "kr", 2}}, crashed: true},
 		"a node that is lost twice":    {steps: []step{{0, "r", 0}, {1, "l", 0}, {2, "r", 0}, {3, "l", 1}, {100, "l", 2}}},
 		"slow replacements":            {steps: []step{{0, "r", 0}, {1, "n", 0}, {2, "r", 0}, {3, "n", 1}, {100, "n", 2}}},
+		"pods that flap in turn": {crashed: true, steps: []step{
+			{0, "rrr", 0}, {1, "urr", 0}, {2, "rrr", 0}, {3, "rur", 1}, {4, "rrr", 1}, {5, "rru", 1}, {6, "rrr", 1}, {18, "rrr", 2}, {20, "urr", 2},
+		}},
+		"one pod of three that keeps flapping": {steps: []step{
+			{0, "rrr", 0}, {1, "urr", 0}, {2, "rrr", 0}, {3, "urr", 1}, {4, "rrr", 1}, {5, "urr", 1}, {6, "rrr", 1}, {18, "rrr", 2}, {20, "urr", 2},
+		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var mem Memory
@@ -268,6 +276,7 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 				revision = 0
 			}
 			var changed time.Time
+			podChanged := map[int]time.Time{}
 			for n, s := range c.steps {
 				now := start.Add(time.Duration(s.second) * time.Second)
 				if n == 0 || s.pods != c.steps[n-1].pods {
@@ -278,8 +287,13 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 				d.Spec.Replicas = &replicas
 				d.Status = appsv1.DeploymentStatus{Replicas: replicas, UpdatedReplicas: replicas, AvailableReplicas: available, UnavailableReplicas: replicas - available}
 				api.pods = nil
-				for _, letter := range s.pods {
-					api.pods = append(api.pods, podOfLetter(letter, changed))
+				for i, letter := range s.pods {
+					if n == 0 || s.pods[i] != c.steps[n-1].pods[i] {
+						podChanged[i] = now
+					}
+					pod := podOfLetter(letter, podChanged[i])
+					pod.UID = types.UID(strconv.Itoa(i))
+					api.pods = append(api.pods, pod)
 				}
 				wasDue := !mem.Next().IsZero() && !mem.Next().After(now)
 				before := len(api.selectors)
@@ -299,7 +313,8 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 func podOfLetter(letter rune, changed time.Time) corev1.Pod {
 	recording := map[rune]string{'u': "readiness", 'n': "readiness", 'k': "liveness", 'l': "node-not-ready"}[letter]
 	if recording == "" {
-		return corev1.Pod{}
+		ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(changed)}
+		return corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{ready}}}
 	}
 	status := podstatuses.Load(recording, changed.Add(-time.Minute))
 	switch letter {
