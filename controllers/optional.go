@@ -17,6 +17,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -35,7 +36,7 @@ const (
 	attemptInterval = time.Second
 )
 
-type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+type workQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // optionalKinds gives each optional kind its own caches. In the manager's cache, one informer that cannot list would
 // block all other informers, and the readiness check.
@@ -51,7 +52,7 @@ type optionalKinds struct {
 	lifetime context.Context //nolint:containedctx // caches that a reconcile starts must outlive it
 	end      context.CancelFunc
 	// queue is the controller's work queue. It is set before leading is closed.
-	queue   queue
+	queue   priorityqueue.PriorityQueue[reconcile.Request]
 	leading chan struct{}
 }
 
@@ -80,8 +81,12 @@ func newOptionalKinds(mgr ctrl.Manager, applications client.Reader, namespaces [
 
 // watch is the controller's event source for the optional kinds. It stores the work queue, to which the caches send
 // their events.
-func (o *optionalKinds) watch(_ context.Context, q queue) error {
-	o.queue = q
+func (o *optionalKinds) watch(_ context.Context, q workQueue) error {
+	withPriorities, ok := q.(priorityqueue.PriorityQueue[reconcile.Request])
+	if !ok {
+		return fmt.Errorf("the work queue %T has no priorities", q)
+	}
+	o.queue = withPriorities
 	close(o.leading)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/go-logr/logr"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -29,6 +30,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/queue"
 	"mycompany.io/application-operator/controllers/internal/report"
 	"mycompany.io/application-operator/controllers/internal/stored"
 	"mycompany.io/application-operator/controllers/webhook"
@@ -48,7 +50,8 @@ func Metrics() []Metric { return metrics.All() }
 
 // Options tune the controller. A field with the zero value gets its default.
 type Options struct {
-	// MaxConcurrentReconciles is how many Applications are reconciled at a time. Default: 1.
+	// MaxConcurrentReconciles is how many Applications are reconciled at a time. Namespaces whose reconciles are slow
+	// may together run as many again. Default: 1.
 	MaxConcurrentReconciles int
 	// MinBackoff is the delay before the first retry of an Application whose reconcile failed; it doubles with each
 	// further failure. Default: 500 ms.
@@ -180,7 +183,7 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 		Named(ControllerName).
 		For(applications.Object()).
 		WatchesRawSource(source.Func(optional.watch)).
-		WithOptions(options.forController(r.RateLimiter()))
+		WithOptions(options.forController(r.RateLimiter(), mgr.GetLogger()))
 	for _, kind := range desired.Kinds {
 		enqueue := children.handler(desired.RowOf(kind.Kind))
 		controller = controller.
@@ -213,7 +216,7 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 	children := &readsOwnWrites{Client: deps.client, fallback: deps.apiReader}
 	instruments := metrics.New()
 	pacer := &pace.Pacer{Min: options.MinBackoff, Max: options.MaxBackoff}
-	turns := pace.NewTurns(options.MaxConcurrentReconciles)
+	turns := &pace.Turns{}
 	return &application.Reconciler{
 		Client:    cached,
 		APIReader: deps.apiReader,
@@ -245,12 +248,13 @@ func SetupWarnings(mgr ctrl.Manager, options Options) error {
 	return webhook.SetupWithAccount(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
 }
 
-func (o Options) forController(limiter workqueue.TypedRateLimiter[reconcile.Request]) controller.Options {
+func (o Options) forController(limiter workqueue.TypedRateLimiter[reconcile.Request], logger logr.Logger) controller.Options {
 	return controller.Options{
-		// Use twice as many workers as slots, so that some remain when that many reconciles hang. See pace.Turns.
-		MaxConcurrentReconciles: 2 * o.MaxConcurrentReconciles,
-		// Reconcile an edit before the Applications that are queued by the initial list or by the ten-hourly resync.
-		UsePriorityQueue:      new(true),
+		// The queue limits the concurrent reconciles, and needs spare workers for slow ones.
+		MaxConcurrentReconciles: queue.WorkersPerSlot * o.MaxConcurrentReconciles,
+		NewQueue: func(name string, limiter workqueue.TypedRateLimiter[reconcile.Request]) workQueue {
+			return queue.New(name, o.MaxConcurrentReconciles, limiter, logger)
+		},
 		ReconciliationTimeout: o.ReconciliationTimeout,
 		RateLimiter:           limiter,
 	}

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -24,6 +25,7 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
@@ -149,11 +151,13 @@ func identifiers(t *testing.T, folders ...string) []string {
 }
 
 func TestControllerGetsWorkersTimeoutAndPriorityQueue(t *testing.T) {
-	got := Options{MaxConcurrentReconciles: 7, ReconciliationTimeout: time.Second}.forController(nil)
-	if got.MaxConcurrentReconciles != 14 || got.ReconciliationTimeout != time.Second {
+	got := Options{MaxConcurrentReconciles: 7, ReconciliationTimeout: time.Second}.forController(nil, logr.Discard())
+	if got.MaxConcurrentReconciles != 21 || got.ReconciliationTimeout != time.Second {
 		t.Errorf("%d workers, timeout %s", got.MaxConcurrentReconciles, got.ReconciliationTimeout)
 	}
-	if got.UsePriorityQueue == nil || !*got.UsePriorityQueue {
+	q := got.NewQueue("test", nil)
+	defer q.ShutDown()
+	if _, hasPriorities := q.(priorityqueue.PriorityQueue[ctrl.Request]); !hasPriorities {
 		t.Error("without the priority queue, an edit waits for the initial reconciles of all Applications")
 	}
 }

@@ -48,18 +48,3 @@ func TestHangingApplyIsReported(t *testing.T) {
 		}
 	})
 }
-
-// An Application in a slow namespace is requeued if it gets no turn.
-func TestApplicationIsRequeuedWhileAnotherReconcileInItsNamespaceHangs(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		r, s, _ := newReconciler(t) // slow namespaces get one turn at a time
-		other := client.ObjectKey{Namespace: fixture.WebKey.Namespace, Name: "hangs"}
-		r.Turns.Take(other)
-		time.Sleep(3 * time.Second)
-		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: fixture.WebKey})
-		if err != nil || result.RequeueAfter == 0 || len(s.requests) > 0 {
-			t.Errorf("retry in %s, %v, after %v", result.RequeueAfter, err, s.requests)
-		}
-		r.Turns.End(other)
-	})
-}

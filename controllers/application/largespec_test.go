@@ -17,7 +17,6 @@ var largeArgs = []string{strings.Repeat("x", 64<<10)}
 // holdLargeTurn simulates the running reconcile of another Application with a large spec.
 func holdLargeTurn(r *Reconciler) (end func()) {
 	other := client.ObjectKey{Name: "other"}
-	r.Turns.Take(other)
 	_ = r.Turns.TakeLarge(other) // no other turn is running
 	return func() { r.Turns.End(other) }
 }

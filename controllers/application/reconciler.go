@@ -42,7 +42,8 @@ type Reconciler struct {
 	Intents  *child.Intents
 	Children *child.Syncer
 	Reporter *report.Reporter
-	// Pacer computes the back-off, WriteBudget bounds the writes for one Application, and Turns limits concurrent reconciles.
+	// Pacer computes the back-off, WriteBudget bounds the writes for one Application, and Turns lets only one reconcile
+	// at a time process large objects.
 	Pacer       *pace.Pacer
 	WriteBudget pace.WriteBudget
 	Turns       *pace.Turns
@@ -54,9 +55,6 @@ type Reconciler struct {
 // Reconcile makes the children of one Application match its spec. When it returns, the status of the current generation is reported, or a
 // retry is scheduled.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	if wait, ok := r.Turns.Take(req.NamespacedName); !ok {
-		return ctrl.Result{RequeueAfter: wait}, nil
-	}
 	defer r.Turns.End(req.NamespacedName)
 	app, err := r.read(ctx, req.NamespacedName)
 	if busy, isBusy := errors.AsType[*pace.ThrottledError](err); isBusy {

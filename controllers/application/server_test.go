@@ -136,7 +136,7 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 	apiReader := interceptor.NewClient(noClient{scheme: scheme}, interceptor.Funcs{Get: s.reader("stored", s.stored), List: s.list})
 	instruments := metrics.New()
 	return &Reconciler{
-		Turns:   pace.NewTurns(2),
+		Turns:   &pace.Turns{},
 		Client:  cachedClient,
 		Clock:   s.clock,
 		Types:   types,

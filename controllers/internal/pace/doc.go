@@ -1,3 +1,3 @@
-// Package pace decides when the operator may work and write: back-off after failures, a budget of writes for each Application, and the gate
-// that limits concurrent reconciles.
+// Package pace decides when the operator may work and write: back-off after failures, a budget of writes for each Application, and the turn
+// for large objects.
 package pace

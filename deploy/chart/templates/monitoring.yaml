@@ -761,7 +761,7 @@ data:
         {
           "id": 14,
           "title": "Work queue",
-          "description": "A replica that does not lead keeps every Application in its queue, ready to take over.",
+          "description": "Applications that wait for a reconcile. Those in namespaces with slow writes wait in a queue of their own.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -794,6 +794,15 @@ data:
               "refId": "B",
               "expr": "max by (pod) (workqueue_longest_running_processor_seconds{name=\"application-operator\",namespace=~\"$namespace\"})",
               "legendFormat": "{{ "{{" }}pod}} longest running, s",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              }
+            },
+            {
+              "refId": "C",
+              "expr": "sum by (pod) (workqueue_depth{name=\"application-operator-slow-namespaces\",namespace=~\"$namespace\"})",
+              "legendFormat": "{{ "{{" }}pod}} depth, slow namespaces",
               "datasource": {
                 "type": "prometheus",
                 "uid": "${datasource}"

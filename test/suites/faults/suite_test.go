@@ -42,8 +42,8 @@ const (
 	holdPeriod = 2 * time.Second
 )
 
-// operatorFlags shorten the back-off, so that retries come quickly. A slow namespace gets half of the slots, so with two
-// for each Application, all Applications get their faults at the same time. The timeout must cover all of their reconciles
+// operatorFlags shorten the back-off, so that retries come quickly. With more slots than
+// Applications, all Applications get their faults at the same time. The timeout must cover all of their reconciles
 // together, with the race detector and on a busy machine. Otherwise each one times out before it writes, and so does each retry.
 var operatorFlags = []string{
 	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=30s", fmt.Sprint("--max-concurrent-reconciles=", 2*applicationCount),
