@@ -29,12 +29,16 @@ type Factory struct {
 	flags *pflag.FlagSet
 	// input buffers In. All prompts share it, because it may read ahead into the reply to the next prompt.
 	input *bufio.Reader
+	// progress is the line that ShowProgress draws.
+	progress *progressLine
 }
 
 // NewFactory returns a factory whose output streams escape unprintable characters.
 func NewFactory(streams genericiooptions.IOStreams) *Factory {
 	f := &Factory{Colour: ColourAuto, flags: pflag.NewFlagSet("", pflag.ContinueOnError), input: bufio.NewReader(streams.In)}
-	out, errOut := &escapingWriter{out: streams.Out}, &escapingWriter{out: streams.ErrOut}
+	f.progress = &progressLine{out: streams.ErrOut}
+	out := &escapingWriter{out: streams.Out, progress: f.progress}
+	errOut := &escapingWriter{out: streams.ErrOut, progress: f.progress}
 	out.coloured = func() bool { return f.Terminal().Colour }
 	f.IOStreams = genericiooptions.IOStreams{In: streams.In, Out: out, ErrOut: errOut}
 	f.Config = genericclioptions.NewConfigFlags(true).WithWarningPrinter(f.IOStreams)

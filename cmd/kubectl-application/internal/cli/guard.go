@@ -27,6 +27,8 @@ type escapingWriter struct {
 	pending []byte
 	// captured, if not nil, receives the output instead of out.
 	captured *bytes.Buffer
+	// progress, if not nil, is erased before each write, because it may be on the same terminal.
+	progress *progressLine
 	// mutex serializes writes, because concurrent requests can print warnings.
 	mutex sync.Mutex
 }
@@ -60,6 +62,10 @@ func (w *escapingWriter) send(text []byte) error {
 	if w.captured != nil {
 		w.captured.Write(text)
 		return nil
+	}
+	if w.progress != nil {
+		resume := w.progress.suspend()
+		defer resume()
 	}
 	_, err := io.WriteString(w.out, w.escape(text))
 	return err

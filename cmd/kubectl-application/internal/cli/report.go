@@ -29,19 +29,31 @@ type ReportOptions struct {
 	kinds  state.Kinds
 }
 
-// Find loads the Applications that the command line selects, and makes --watch cover their children.
-func (o *ReportOptions) Find(ctx context.Context, c *kube.Client, args []string) ([]*state.State, error) {
-	states, err := state.Find(ctx, c, args, o.Scope)
-	o.kinds.Add(states...)
-	return states, err
+// Read reads one Application, and makes --watch cover its children.
+func (o *ReportOptions) Read(ctx context.Context, c *kube.Client, name string) (*state.State, error) {
+	s, err := state.Read(ctx, c, name)
+	if err != nil {
+		return nil, err
+	}
+	o.kinds.Add(s)
+	return s, nil
 }
 
-// Each visits the Applications in the scope one at a time, and makes --watch cover their children.
-func (o *ReportOptions) Each(ctx context.Context, c *kube.Client, visit func(*state.State)) error {
-	return state.Each(ctx, c, o.Scope, func(s *state.State) {
+// Each visits the Applications that the command line selects one at a time, and makes --watch cover their children.
+func (o *ReportOptions) Each(ctx context.Context, c *kube.Client, args []string, visit func(*state.State)) error {
+	return state.EachSelected(ctx, c, args, o.Scope, o.watching(visit))
+}
+
+// EachWithBudgets is like Each for the whole scope, and also sets the Budgets of each state.
+func (o *ReportOptions) EachWithBudgets(ctx context.Context, c *kube.Client, visit func(*state.State)) error {
+	return state.EachWithBudgets(ctx, c, o.Scope, o.watching(visit))
+}
+
+func (o *ReportOptions) watching(visit func(*state.State)) func(*state.State) {
+	return func(s *state.State) {
 		o.kinds.Add(s)
 		visit(s)
-	})
+	}
 }
 
 // Bind adds the flags to a command and makes it call show: once or, with --watch, after each change.

@@ -24,12 +24,15 @@ func Pages[T any, L interface {
 	*T
 	client.ObjectList
 }](ctx context.Context, c *Client, kind schema.GroupVersionKind, visit func(L) error, options ...client.ListOption) error {
+	count := 0
 	for next := ""; ; {
 		page := L(new(T))
 		page.GetObjectKind().SetGroupVersionKind(kind)
 		if err := c.List(ctx, page, append(options, client.Limit(pageSize), client.Continue(next))...); err != nil {
 			return err
 		}
+		count += meta.LenList(page)
+		c.ReportProgress("Listing %s objects: %d", strings.TrimSuffix(kind.Kind, "List"), count)
 		if next = page.GetContinue(); next == "" {
 			return visit(page)
 		} else if err := visit(page); err != nil {

@@ -31,6 +31,8 @@ type Client struct {
 	client.WithWatch
 	// Namespace is the namespace of the client's requests. Empty means all namespaces.
 	Namespace string
+	// OnProgress, if set, receives a line of text after each step of a list.
+	OnProgress func(text string)
 	// flags are the user's flags for cluster and identity. The commands that errors suggest repeat them.
 	flags []string
 	// discovery returns the client that reads OpenAPI schemas, and types caches those schemas.
@@ -43,6 +45,13 @@ func (c *Client) In(namespace string) *Client {
 	scoped := *c
 	scoped.Namespace = namespace
 	return &scoped
+}
+
+// ReportProgress passes a formatted line to OnProgress, if that is set.
+func (c *Client) ReportProgress(format string, args ...any) {
+	if c.OnProgress != nil {
+		c.OnProgress(fmt.Sprintf(format, args...))
+	}
 }
 
 // Application reads the Application that NAME or TYPE/NAME refers to, and returns it both typed and unstructured. It

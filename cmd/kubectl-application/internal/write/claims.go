@@ -114,13 +114,14 @@ func (c *Claims) RunMany(ctx context.Context, names []string, selector string) e
 		add(name, plan, err)
 	}
 	if len(names) == 0 {
-		states, err := state.List(ctx, w.client, kube.Scope{Selector: selector})
-		if err != nil {
-			return err
-		}
-		for _, s := range states {
+		lister, stopProgress := w.factory.ShowProgress(w.client)
+		err := state.Each(ctx, lister, kube.Scope{Selector: selector}, func(s *state.State) {
 			plan, err := c.request.Plan(ctx, w.client, s)
 			add(s.App.Name, plan, err)
+		})
+		stopProgress()
+		if err != nil {
+			return err
 		}
 	}
 	if w.options.IsDryRun() {

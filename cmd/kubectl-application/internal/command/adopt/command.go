@@ -60,25 +60,28 @@ func (o *options) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	states, err := state.Find(ctx, c, names, kube.Scope{})
-	if apierrors.IsNotFound(err) && len(names) > 0 {
-		return fmt.Errorf(`%w. To create an Application from a Deployment, use "kubectl application import --adopt"`, err)
-	} else if err != nil {
-		return err
-	}
 	writer := write.New(o.factory, c, o.WriteOptions)
 	deadline := sync.OnceValue(func() time.Time { return time.Now().Add(o.timeout) }) // it starts after the confirmation
 	var jobs []*write.Job
-	for _, s := range states {
+	lister, stopProgress := o.factory.ShowProgress(c)
+	err = state.EachSelected(ctx, lister, names, kube.Scope{}, func(s *state.State) {
 		plan, err := takeover.PlanRestored(ctx, c, s, !o.all)
 		job := &write.Job{Name: s.App.Name, Err: cmp.Or(s.Incomplete, err)}
 		if job.Err != nil {
 			writer.Println(job.Name + ": failed: " + job.Err.Error())
 		} else if len(plan.Steps) > 0 {
 			writer.Println(job.Name + ": " + strings.Join(plan.Steps, "; "))
-			job.Send = func(ctx context.Context) error { return writer.Adopt(ctx, s.Application, plan.Unowned, deadline()) }
+			application := s.Application // the job must not retain the whole state
+			job.Send = func(ctx context.Context) error { return writer.Adopt(ctx, application, plan.Unowned, deadline()) }
 		}
 		jobs = append(jobs, job)
+	})
+	stopProgress()
+	if apierrors.IsNotFound(err) && len(names) > 0 {
+		return fmt.Errorf(`%w. To create an Application from a Deployment, use "kubectl application import --adopt"`, err)
+	}
+	if err != nil {
+		return err
 	}
 	return writer.RunBatch(ctx, jobs, "adopted", "adopted")
 }

@@ -143,21 +143,30 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 	return nil
 }
 
-func (o *options) find(ctx context.Context, c *kube.Client, args []string) (found []conflicts.Report, err error) {
-	states, err := o.Find(ctx, c, args)
+// find returns a report for each selected Application. It may return a partial result together with an error.
+func (o *options) find(ctx context.Context, c *kube.Client, args []string) ([]conflicts.Report, error) {
+	c, stopProgress := o.Factory.ShowProgress(c)
+	defer stopProgress()
+
+	var (
+		found      []conflicts.Report
+		unreadable error
+		failures   []error
+	)
+	err := o.Each(ctx, c, args, func(s *state.State) {
+		unreadable = s.JoinErr(unreadable)
+		if s.App.DeletionTimestamp.IsZero() {
+			failures = append(failures, s.Incomplete) // the unread fields may have conflicts
+		}
+		o.warn(s)
+		report, err := conflicts.WithResolutions(o.Factory.Target(s.App.Namespace), s)
+		found = append(found, report)
+		failures = append(failures, err)
+	})
 	if err != nil {
 		return nil, err
 	}
-	err = state.Err(states...)
-	for _, s := range states {
-		if s.App.DeletionTimestamp.IsZero() {
-			err = errors.Join(err, s.Incomplete) // the unread fields may have conflicts
-		}
-		o.warn(s)
-		one, settleErr := conflicts.WithResolutions(o.Factory.Target(s.App.Namespace), s)
-		found, err = append(found, one), errors.Join(err, settleErr)
-	}
-	return found, err
+	return found, errors.Join(unreadable, errors.Join(failures...))
 }
 
 // warn prints the reasons why the operator skips the Application or a child, because no conflicts are listed for those.

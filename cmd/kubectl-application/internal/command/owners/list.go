@@ -39,6 +39,8 @@ func (o *options) eachType(list func(*kube.Client, schema.GroupVersionKind, ...c
 func (o *options) listTable(ctx context.Context) error {
 	var claims []owners.Claim
 	if err := o.eachType(func(c *kube.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
+		c, stopProgress := o.factory.ShowProgress(c)
+		defer stopProgress()
 		return kube.Pages(ctx, c, kind, func(page *metav1.PartialObjectMetadataList) error {
 			for i := range page.Items {
 				claims = append(claims, o.filter.Claims(kind.Kind, &page.Items[i])...)

@@ -76,19 +76,21 @@ func (o *options) reports(ctx context.Context, c *kube.Client, args []string) ([
 		list.Add(s)
 	}
 	if len(args) == 0 {
-		if err := o.Each(ctx, c, add); err != nil {
+		c, stopProgress := o.Factory.ShowProgress(c)
+		defer stopProgress()
+		if err := o.EachWithBudgets(ctx, c, add); err != nil {
 			return nil, err
 		}
 		return list.Reports()
 	}
-	states, err := o.Find(ctx, c, args)
+	s, err := o.Read(ctx, c, args[0])
 	if err != nil {
 		return nil, err
 	}
 	// The exit code does not depend on the details, so a failure to read them is only a warning.
-	if err := states[0].ReadDetails(ctx, c); err != nil {
+	if err := s.ReadDetails(ctx, c); err != nil {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: %v\n", err)
 	}
-	add(states[0])
+	add(s)
 	return list.Reports()
 }

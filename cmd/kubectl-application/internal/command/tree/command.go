@@ -10,7 +10,6 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/treeview"
@@ -44,29 +43,27 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 // show prints the tree of the named Application, or of each Application in the scope. If some objects cannot be read,
 // it prints the rest and then returns the error.
 func show(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []string) error {
-	all, err := o.Find(ctx, c, args)
-	if err != nil {
+	roots, err := read(ctx, o, c, args)
+	if roots == nil && err != nil {
 		return err
 	}
+	return errors.Join(treeview.Print(o.Factory.Out, o.Factory.Terminal(), time.Now(), roots...), err)
+}
+
+func read(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []string) ([]tree.Row, error) {
+	c, stopProgress := o.Factory.ShowProgress(c)
+	defer stopProgress()
 	if o.AllNamespaces {
 		c = c.In("")
 	}
-	if len(args) > 0 {
-		err = all[0].ReadPods(ctx, c)
-	} else {
-		err = state.ReadAllPods(ctx, c, all)
+
+	list := &tree.List{ShowsNamespaces: o.AllNamespaces}
+	err := o.Each(ctx, c, args, func(s *state.State) {
+		o.Factory.WarnIfIncomplete(s)
+		list.Add(s)
+	})
+	if err != nil {
+		return nil, err
 	}
-	state.ReadEndpoints(ctx, c, all...)
-	roots := make([]tree.Row, 0, len(all))
-	for _, found := range all {
-		o.Factory.WarnIfIncomplete(found)
-		conflicting, conflictsErr := conflicts.Of(found)
-		err = errors.Join(err, conflictsErr)
-		root := tree.Of(found, conflicting)
-		if o.AllNamespaces {
-			root.Name += " in " + found.App.Namespace
-		}
-		roots = append(roots, root)
-	}
-	return errors.Join(treeview.Print(o.Factory.Out, o.Factory.Terminal(), time.Now(), roots...), state.Err(all...), err)
+	return list.Complete(ctx, c, len(args) > 0)
 }

@@ -51,7 +51,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			path, err := firstPage(cmd.Context(), c, args, o.Scope)
+			path, err := firstPage(cmd.Context(), f, c, args, o.Scope)
 			if err != nil {
 				return err
 			}
@@ -67,8 +67,10 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 
 // firstPage returns the path of the page that the arguments select. It reads the page's Applications, so that a wrong
 // cluster or name, or a missing permission, is reported in the terminal and not only in the browser.
-func firstPage(ctx context.Context, c *kube.Client, args []string, scope kube.Scope) (string, error) {
+func firstPage(ctx context.Context, f *cli.Factory, c *kube.Client, args []string, scope kube.Scope) (string, error) {
 	if len(args) == 0 {
+		c, stopProgress := f.ShowProgress(c)
+		defer stopProgress()
 		return "", state.Each(ctx, c, scope, func(*state.State) {})
 	}
 	app, _, err := c.Application(ctx, args[0])

@@ -151,7 +151,7 @@ func (s *server) render(p page.Page, err error) ([]byte, error) {
 
 func (s *server) list(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
 	list := &status.List{Target: s.target, Redact: s.redact}
-	err := state.Each(ctx, s.client, s.scope, func(found *state.State) {
+	err := state.EachWithBudgets(ctx, s.client, s.scope, func(found *state.State) {
 		kinds.Add(found)
 		list.Add(found)
 	})

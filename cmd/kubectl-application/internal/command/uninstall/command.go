@@ -63,7 +63,9 @@ func run(ctx context.Context, f *cli.Factory, check bool) error {
 		return err
 	}
 	c = c.In(f.ChosenNamespace()) // default to all namespaces, because the CRD is cluster-wide
+	c, stopProgress := f.ShowProgress(c)
 	losses, err := uninstall.Find(ctx, c)
+	stopProgress()
 	if err != nil && len(losses) == 0 {
 		return err // an empty list would wrongly suggest that nothing can be lost
 	}

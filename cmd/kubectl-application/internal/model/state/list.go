@@ -17,22 +17,21 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for
-// each kind. They are sorted by namespace and name.
-func List(ctx context.Context, c *kube.Client, scope kube.Scope) (all []*State, err error) {
-	err = eachState(ctx, inScope(c, scope), everyKey, func(s *State) { all = append(all, s) }, scope.Labels())
-	return all, err
+// Each visits the Applications of the client's namespace, or of the scope, by namespace and name. It reads them and their
+// children in one paged list for each kind, and builds one state at a time. A state takes hundreds of kilobytes, so visit
+// should keep only a summary.
+func Each(ctx context.Context, c *kube.Client, scope kube.Scope, visit func(*State)) error {
+	return eachState(ctx, inScope(c, scope), everyKey, visit, scope.Labels())
 }
 
-// ListNamed is like List for some Applications of the client's namespace. It omits those that do not exist.
+// ListNamed lists some Applications of the client's namespace, and keeps all their states. It omits those that do not exist.
 func ListNamed(ctx context.Context, c *kube.Client, names sets.Set[string]) (all []*State, err error) {
 	err = eachState(ctx, c, func(key client.ObjectKey) bool { return names.Has(key.Name) }, func(s *State) { all = append(all, s) })
 	return all, err
 }
 
-// Each is like List, but builds one state at a time, and also sets its Budgets. A state takes hundreds of kilobytes, so
-// visit should keep only a summary.
-func Each(ctx context.Context, c *kube.Client, scope kube.Scope, visit func(*State)) error {
+// EachWithBudgets is like Each, and also sets the Budgets of each state.
+func EachWithBudgets(ctx context.Context, c *kube.Client, scope kube.Scope, visit func(*State)) error {
 	c = inScope(c, scope)
 	budgets, budgetsErr := ReadBudgets(ctx, c)
 	return eachState(ctx, c, everyKey, func(s *State) {
@@ -76,7 +75,8 @@ func eachState(ctx context.Context, c *kube.Client, keep func(client.ObjectKey) 
 	for object := range inUse {
 		live[object], failed[object] = listChildren(ctx, c, object, childKeys)
 	}
-	for _, key := range slices.SortedFunc(maps.Keys(applications.objects), compareKeys) {
+	for n, key := range slices.SortedFunc(maps.Keys(applications.objects), compareKeys) {
+		c.ReportProgress("Checking Applications: %d of %d", n+1, len(applications.objects))
 		application, err := applications.get(key)
 		if err != nil {
 			return err

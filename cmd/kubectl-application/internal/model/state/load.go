@@ -17,12 +17,23 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// Find reads the named Applications, each once and sorted by name. Without names, it lists the scope. It stops at the
-// first Application that cannot be read.
-func Find(ctx context.Context, c *kube.Client, names []string, scope kube.Scope) ([]*State, error) {
+// EachSelected visits the named Applications by name, or none if one cannot be read. Without names, it is like Each.
+func EachSelected(ctx context.Context, c *kube.Client, names []string, scope kube.Scope, visit func(*State)) error {
 	if len(names) == 0 {
-		return List(ctx, c, scope)
+		return Each(ctx, c, scope, visit)
 	}
+	all, err := find(ctx, c, names)
+	if err != nil {
+		return err
+	}
+	for _, s := range all {
+		visit(s)
+	}
+	return nil
+}
+
+// find reads the named Applications, each once and sorted by name.
+func find(ctx context.Context, c *kube.Client, names []string) ([]*State, error) {
 	var all []*State
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		s, err := Read(ctx, c, name)

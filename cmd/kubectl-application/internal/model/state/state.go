@@ -53,7 +53,7 @@ type State struct {
 	// Autoscaler names a HorizontalPodAutoscaler that targets the Deployment and is not a child. ReadDetails sets it.
 	Autoscaler string
 	// Budgets are all PodDisruptionBudgets of the namespace, and BudgetsErr is set if their list failed. ReadDetails and
-	// Each set them.
+	// EachWithBudgets set them.
 	Budgets    []Budget
 	BudgetsErr error
 	// Services are those of the namespace, if a release has removed a container port. ReadServices and ReadDetails set them.
@@ -155,16 +155,13 @@ func (s *State) storeTyped(live *unstructured.Unstructured) error {
 }
 
 // Err returns the joined errors of the children that could not be read, or nil.
-func (s *State) Err() error { return Err(s) }
+func (s *State) Err() error { return s.JoinErr(nil) }
 
-// Err is like State.Err for several Applications. An error that they share, such as a failed list, appears once.
-func Err(all ...*State) error {
-	var failed error
-	for _, s := range all {
-		for _, object := range children.Objects {
-			if err := s.Unreadable[object]; err != nil && !errors.Is(failed, err) {
-				failed = errors.Join(failed, err)
-			}
+// JoinErr adds the errors of Err to those of other Applications. An error that they share, such as a failed list, appears once.
+func (s *State) JoinErr(failed error) error {
+	for _, object := range children.Objects {
+		if err := s.Unreadable[object]; err != nil && !errors.Is(failed, err) {
+			failed = errors.Join(failed, err)
 		}
 	}
 	return failed

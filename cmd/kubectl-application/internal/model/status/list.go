@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -24,11 +23,7 @@ type List struct {
 
 // Add adds the report on an Application.
 func (l *List) Add(s *state.State) {
-	for _, object := range children.Objects {
-		if err := s.Unreadable[object]; err != nil && !errors.Is(l.failed, err) { // Applications share the error of a failed list
-			l.failed = errors.Join(l.failed, err)
-		}
-	}
+	l.failed = s.JoinErr(l.failed)
 	conflicting, err := conflicts.Of(s)
 	if err != nil {
 		l.failed = errors.Join(l.failed, err)

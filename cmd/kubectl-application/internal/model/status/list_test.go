@@ -38,7 +38,7 @@ func TestListRetainsLittleMemoryForEachApplication(t *testing.T) {
 			},
 		})}
 		list := &List{Target: func(string) shell.Target { return shell.Target{} }}
-		err := state.Each(t.Context(), c, kube.Scope{}, func(s *state.State) {
+		err := state.EachWithBudgets(t.Context(), c, kube.Scope{}, func(s *state.State) {
 			if list.Add(s); len(list.reports) == n {
 				var stats runtime.MemStats
 				runtime.GC()

@@ -39,7 +39,7 @@ type Row struct {
 // Of returns the tree of an Application that has the given conflicts.
 func Of(found *state.State, conflicting []conflicts.Conflict) Row {
 	app := found.App
-	return Row{
+	root := Row{
 		Name:      "Application/" + app.Name,
 		Ready:     conditionStatus(app, v1alpha1.ConditionReady),
 		Status:    applicationStatus(app),
@@ -47,6 +47,19 @@ func Of(found *state.State, conflicting []conflicts.Conflict) Row {
 		Conflicts: strconv.Itoa(len(conflicting)),
 		Created:   app.CreationTimestamp.Time,
 		Children:  slices.Concat(deploymentRow(found, conflicting), serviceRow(found, conflicting), observedRows(found, conflicting)),
+	}
+	root.setPods(found)
+	return root
+}
+
+// setPods sets the ReplicaSets, the pods and the number of endpoints in the tree of an Application.
+func (r *Row) setPods(found *state.State) {
+	const deploymentIndex, serviceIndex = 0, 1 // even a missing Deployment has a row
+	if found.Deployment != nil {
+		r.Children[deploymentIndex].Children = replicaSetRows(found)
+	}
+	if found.Service != nil && found.Endpoints != nil {
+		r.Children[serviceIndex].Ready = fmt.Sprintf("%d/%d", found.Endpoints.Ready, found.Endpoints.Total)
 	}
 }
 
@@ -88,7 +101,6 @@ func deploymentRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 		Severity:  state.SeverityOfDeployment(deployment),
 		Conflicts: countConflicts(conflicting, "Deployment"),
 		Created:   deployment.CreationTimestamp.Time,
-		Children:  replicaSetRows(found),
 	}}
 }
 
@@ -102,9 +114,6 @@ func serviceRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 		Status:    markForeign(found.App, service, serviceStatus(service)),
 		Conflicts: countConflicts(conflicting, "Service"),
 		Created:   service.CreationTimestamp.Time,
-	}
-	if found.Endpoints != nil {
-		row.Ready = fmt.Sprintf("%d/%d", found.Endpoints.Ready, found.Endpoints.Total)
 	}
 	if address := found.App.Status.Address; address != "" && address != service.Spec.ClusterIP && found.App.Spec.Route == nil {
 		row.Status += ", at " + address

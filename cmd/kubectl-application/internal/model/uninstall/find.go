@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -26,52 +27,51 @@ const collector = "garbage collector"
 // Find returns the Loss of each Application in the client's namespace, or in all namespaces if that is empty. It may
 // return a partial result together with an error.
 func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
-	all, err := state.List(ctx, c, kube.Scope{})
+	var (
+		losses     []Loss
+		unreadable error
+	)
+	existing := sets.Set[types.UID]{}
+	err := state.Each(ctx, c, kube.Scope{}, func(s *state.State) {
+		losses = append(losses, lossOf(s))
+		existing.Insert(s.App.UID)
+		unreadable = s.JoinErr(unreadable)
+	})
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
 		err = confirmNoCRD(ctx, c)
 	}
 	if err != nil {
 		return nil, err
 	}
-	losses := make([]Loss, 0, len(all))
-	for _, s := range all {
-		losses = append(losses, lossOf(s))
-	}
-	abandoned, err := abandonedChildren(ctx, c, all)
-	return append(losses, abandoned...), errors.Join(state.Err(all...), err)
+	abandoned, err := abandonedChildren(ctx, c, existing)
+	return append(losses, abandoned...), errors.Join(unreadable, err)
 }
 
 // abandonedChildren returns the children whose Applications no longer exist. The garbage collector deletes them only
 // while it can look up their owner, so they would stay once the CRD is removed.
-func abandonedChildren(ctx context.Context, c *kube.Client, existing []*state.State) ([]Loss, error) {
-	owners := map[types.UID]bool{}
-	for _, s := range existing {
-		owners[s.App.UID] = true
-	}
+func abandonedChildren(ctx context.Context, c *kube.Client, existing sets.Set[types.UID]) ([]Loss, error) {
 	found := map[client.ObjectKey]Loss{}
 	for _, object := range children.Objects {
-		list := &metav1.PartialObjectMetadataList{}
-		keep := func(page *metav1.PartialObjectMetadataList) error {
-			list.Items = append(list.Items,
-				slices.DeleteFunc(page.Items, func(child metav1.PartialObjectMetadata) bool { return len(child.OwnerReferences) == 0 })...)
-			return nil
-		}
-		if err := kube.Pages(ctx, c, object.GroupVersionKind(), keep, client.InNamespace(c.Namespace)); object.Row().IsOptional() &&
-			(meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
-			continue
-		} else if err != nil {
-			return nil, err
-		}
-		for _, child := range list.Items {
-			owner := metav1.GetControllerOfNoCopy(&child)
-			if owner == nil || !isApplication(owner) || owners[owner.UID] {
-				continue
+		err := kube.Pages(ctx, c, object.GroupVersionKind(), func(page *metav1.PartialObjectMetadataList) error {
+			for _, child := range page.Items {
+				owner := metav1.GetControllerOfNoCopy(&child)
+				if owner == nil || !isApplication(owner) || existing.Has(owner.UID) {
+					continue
+				}
+				key := client.ObjectKey{Namespace: child.Namespace, Name: owner.Name}
+				found[key] = Loss{
+					Namespace: key.Namespace, Name: key.Name, WaitsFor: []string{collector},
+					Children: append(found[key].Children, string(object)+"/"+child.Name),
+				}
 			}
-			key := client.ObjectKey{Namespace: child.Namespace, Name: owner.Name}
-			l := found[key]
-			l.Namespace, l.Name, l.WaitsFor = key.Namespace, key.Name, []string{collector}
-			l.Children = append(l.Children, string(object)+"/"+child.Name)
-			found[key] = l
+			return nil
+		}, client.InNamespace(c.Namespace))
+		isUnavailable := meta.IsNoMatchError(err) || apierrors.IsForbidden(err)
+		if isUnavailable && object.Row().IsOptional() {
+			continue
+		}
+		if err != nil {
+			return nil, err
 		}
 	}
 	all := make([]Loss, 0, len(found))
