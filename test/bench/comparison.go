@@ -23,12 +23,12 @@ type comparison struct {
 }
 
 func (c *comparison) register(flags *flag.FlagSet) {
-	flags.StringVar(&c.sizes, "sizes", "", "compare, shards, load: numbers of Applications. Empty: 200, or 600 for shards.")
+	flags.StringVar(&c.sizes, "sizes", "", "compare, shards, load, memory: numbers of Applications. Empty: 200; 600 for shards; 1000,2000,3000 typical ones for memory.")
 	flags.StringVar(&c.foreign, "foreign", "0", "compare, shards: numbers of unrelated Deployments and Services.")
 	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, shards: number of times that each side is measured.")
 	flags.BoolVar(&c.options.Full, "full", false, "compare, shards: measure on the full control plane, where Deployments roll out.")
 	flags.StringVar(&c.sides, "sides", strings.Join(compare.Sides(), ","), "compare: programs to measure.")
-	flags.StringVar(&c.options.Baseline, "baseline", "", "compare: binary of another build of the operator, to measure as one more side.")
+	flags.StringVar(&c.options.Baseline, "baseline", "", "compare, resync: binary of another build of the operator, to measure as one more side.")
 	flags.StringVar(&c.operatorFlags, "operator-flags", "--max-concurrent-reconciles=8", "compare, shards: flags of the operator, separated by spaces.")
 	flags.StringVar(&c.output, "json", "", "compare, shards: file for the results of each round, as JSON Lines.")
 	flags.StringVar(&c.options.Profiles, "profile", "", "compare: folder for CPU profiles of the operator, one for each phase.")

@@ -39,9 +39,9 @@ func run(ctx context.Context, args []string) error {
 	benchmarks := []benchmark{
 		{"compare", c.run},
 		{"shards", c.runShards},
-		{"memory", measureMemory},
+		{"memory", func(ctx context.Context) error { return measureMemory(ctx, cmp.Or(c.sizes, "1000,2000,3000")) }},
 		{"bystander", measureBystander},
-		{"resync", measureResync},
+		{"resync", func(ctx context.Context) error { return measureResync(ctx, c.options.Baseline) }},
 		{"load", func(ctx context.Context) error { return measureLoad(ctx, cmp.Or(c.sizes, "200")) }},
 	}
 	names := make([]string, len(benchmarks))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -113,16 +114,25 @@ func fakeManagedFields(version schema.GroupVersion, part string, size int) []met
 	}}
 }
 
-func measureMemory(ctx context.Context) error {
+// measureMemory measures the populations that nameFilter selects. sizes lists the numbers of typical Applications.
+func measureMemory(ctx context.Context, sizes string) error {
+	if strings.Contains("typical", nameFilter) {
+		if err := measureCapacity(ctx, sizes); err != nil {
+			return err
+		}
+		fmt.Println()
+	}
+	selected := slices.DeleteFunc(populations(), func(p population) bool { return !strings.Contains(p.name, nameFilter) })
+	if len(selected) == 0 {
+		return nil
+	}
+
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
 	fmt.Fprintln(table, "| Applications\t| count\t| peak, MiB\t| of the limit\t| restarted, MiB\t| live heap, MiB\t| live heap each, KiB\t| goroutines\t| watches\t|")
 	fmt.Fprintln(table, "| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t|")
 	defer table.Flush()
 	var empty usage
-	for _, p := range populations() {
-		if !strings.Contains(p.name, nameFilter) {
-			continue
-		}
+	for _, p := range selected {
 		u, err := measure(ctx, p)
 		if err != nil {
 			return fmt.Errorf("%d Applications %s: %w", p.count, p.name, err)

@@ -23,9 +23,17 @@ const (
 	resyncBegins = 100 // writes before the first edit
 )
 
-// measureResync measures how long an edit waits, in time and in the operator's other writes, behind a long queue. The queue
+// measureResync measures edits behind the work that a start has queued: first with slow writes, and then with a long queue.
+func measureResync(ctx context.Context, baseline string) error {
+	if err := measureSlowWrites(ctx, baseline); err != nil {
+		return err
+	}
+	return measureLongQueue(ctx)
+}
+
+// measureLongQueue measures how long an edit waits, in time and in the operator's other writes, behind a long queue. The queue
 // comes from starting the operator with many Applications that each need a status write.
-func measureResync(ctx context.Context) error {
+func measureLongQueue(ctx context.Context) error {
 	return withTestbed(ctx, harness.Options{}, func(ctx context.Context, b *testbed) error {
 		if err := b.create(ctx, "waiting", resynced, `{"image": "registry.example/web:1", "paused": true}`); err != nil {
 			return err

@@ -1,4 +1,4 @@
-// Package workload defines the Application that the benchmarks create.
+// Package workload defines the Applications that the benchmarks create.
 package workload
 
 import (
@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Ordinary is the spec of a typical Application, in YAML flow style.
+// Ordinary is the spec of a small Application, in YAML flow style.
 const Ordinary = `{image: '` + Image + `', replicas: 2, port: 8080, expose: ClusterIP,
 	env: [{name: LOG_LEVEL, value: info}, {name: REGION, value: north}, {name: CACHE, value: 'redis.shop.svc:6379'}],
 	resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 256Mi}}}`
