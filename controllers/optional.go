@@ -240,7 +240,8 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 	return nil
 }
 
-// wakeUsers enqueues the Applications that use a kind, so that they report its new state.
+// wakeUsers enqueues the Applications that use a kind, so that they report its new state. Every start of the operator
+// calls it, so it uses the priority of a resync, which lets edits go first.
 func (o *optionalKinds) wakeUsers(k *optionalKind) {
 	apps := &v1alpha1.ApplicationList{}
 	if o.lifetime.Err() != nil || o.applications.List(o.lifetime, apps, client.UnsafeDisableDeepCopy) != nil {
@@ -248,7 +249,8 @@ func (o *optionalKinds) wakeUsers(k *optionalKind) {
 	}
 	for i := range apps.Items {
 		if app := &apps.Items[i]; k.InUse(app) {
-			o.queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(app)})
+			request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(app)}
+			o.queue.AddWithOpts(priorityqueue.AddOpts{Priority: new(handler.LowPriority)}, request)
 		}
 	}
 }
