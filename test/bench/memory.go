@@ -116,7 +116,8 @@ func fakeManagedFields(version schema.GroupVersion, part string, size int) []met
 
 // measureMemory measures the populations that nameFilter selects. sizes lists the numbers of typical Applications.
 func measureMemory(ctx context.Context, sizes string) error {
-	if strings.Contains("typical", nameFilter) {
+	capacityName := "typical"
+	if strings.Contains(capacityName, nameFilter) {
 		if err := measureCapacity(ctx, sizes); err != nil {
 			return err
 		}
