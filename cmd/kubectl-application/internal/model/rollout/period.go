@@ -4,58 +4,117 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 )
 
 const (
-	// killSeconds is the time that a container gets, after the last failure of its liveness probe, to stop and be reported.
-	killSeconds = 30
-	// maxPeriodSeconds bounds the period that a liveness probe can demand.
+	// marginSeconds is the time, after the last failure of a probe, for the kubelet to act and to report the result.
+	marginSeconds = 30
+	// maxPeriodSeconds bounds the period that a probe can demand.
 	maxPeriodSeconds = 5 * 60
 )
 
 // period is how long the pods of a release must stay up.
 type period struct {
 	length time.Duration
-	// reason is a clause that says why the period is longer than StableFor. caveat is one that names a probe for which it is
-	// too short. Both may be empty.
+	// reason is a clause that says why the period is longer than StableFor. caveat names the probes for which it is too
+	// short. Both may be empty.
 	reason, caveat string
 }
 
-// period returns StableFor. If that is the default, it is prolonged until every liveness probe of the pods has had the
-// chance to fail. The pods' specs include the sidecars that admission has injected.
+// probeDelay is how long a failing probe takes to show in the status of its pod.
+type probeDelay struct {
+	// probe names the probe and its container, and effect says what a failure does.
+	probe, effect string
+	seconds       int64
+	// hookSeconds is the additional time for the container's preStop hook.
+	hookSeconds int64
+}
+
+// period returns StableFor. If that is the default, it is prolonged until every probe of the pods has had the chance to
+// fail, within maxPeriodSeconds. The pods' specs include the sidecars that admission has injected.
 func (t *Tracker) period(pods []*corev1.Pod) period {
 	p := period{length: t.StableFor}
 	if !t.IsStableForDefault {
 		return p
 	}
-	var slowest string
-	var seconds int64
+
+	var delays []probeDelay
 	for _, pod := range pods {
-		for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) { // among init containers, only sidecars have probes
-			if needed := secondsToKill(c.LivenessProbe); needed > seconds {
-				slowest, seconds = c.Name, needed
-			}
+		delays = append(delays, probeDelays(&pod.Spec)...)
+	}
+	var caveats []string
+	for _, delay := range delays {
+		total := delay.seconds + delay.hookSeconds
+		if total > maxPeriodSeconds {
+			caveats = append(caveats, fmt.Sprintf("; %s was not awaited, because that takes --stable-for=%ds", delay.probe, total))
+		}
+		if delay.seconds > maxPeriodSeconds {
+			continue
+		}
+		// A hook may end early, so the longest period is worth waiting for if only the hook exceeds it.
+		needed := time.Duration(min(total, maxPeriodSeconds)) * time.Second
+		if needed > p.length {
+			p.length = needed
+			p.reason = fmt.Sprintf(", because %s can take that long to %s", delay.probe, delay.effect)
 		}
 	}
-	switch {
-	case seconds > maxPeriodSeconds:
-		p.caveat = fmt.Sprintf("; the liveness probe of container %s was not awaited, because that takes --stable-for=%ds", slowest, seconds)
-	case time.Duration(seconds)*time.Second > p.length:
-		p.length = time.Duration(seconds) * time.Second
-		p.reason = fmt.Sprintf(", because the liveness probe of container %s can take that long to restart it", slowest)
-	}
+
+	// The replicas have the same probes. Name each probe once.
+	slices.Sort(caveats)
+	p.caveat = strings.Join(slices.Compact(caveats), "")
 	return p
 }
 
-// secondsToKill returns how long a liveness probe that never passes takes to restart its container, or 0 for nil.
-func secondsToKill(probe *corev1.Probe) int64 {
-	if probe == nil {
+// probeDelays returns the delays of the liveness and readiness probes. Among init containers, only sidecars have probes.
+func probeDelays(pod *corev1.PodSpec) []probeDelay {
+	var delays []probeDelay
+	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
+		if c.LivenessProbe != nil {
+			delays = append(delays, probeDelay{
+				probe:       "the liveness probe of container " + c.Name,
+				effect:      "restart it",
+				seconds:     int64(c.LivenessProbe.InitialDelaySeconds) + secondsToFail(c.LivenessProbe),
+				hookSeconds: preStopSeconds(pod, &c),
+			})
+		}
+		if c.ReadinessProbe != nil {
+			// The period begins when the pod is ready, so this probe's initial delay has passed.
+			delays = append(delays, probeDelay{
+				probe:   "the readiness probe of container " + c.Name,
+				effect:  "fail",
+				seconds: secondsToFail(c.ReadinessProbe),
+			})
+		}
+	}
+	return delays
+}
+
+// secondsToFail returns how long a probe takes to reach its failure threshold, plus the margin.
+func secondsToFail(probe *corev1.Probe) int64 {
+	const defaultThreshold, defaultPeriod = 3, 10
+	threshold := int64(cmp.Or(probe.FailureThreshold, defaultThreshold))
+	interval := int64(cmp.Or(probe.PeriodSeconds, defaultPeriod))
+	return threshold*interval + marginSeconds
+}
+
+// preStopSeconds returns how long the preStop hook of a container can delay a restart by its liveness probe. The kubelet
+// reports the restart only when the next container runs.
+func preStopSeconds(pod *corev1.PodSpec, c *corev1.Container) int64 {
+	if c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
 		return 0
 	}
-	const defaultThreshold, defaultPeriod = 3, 10
-	failures := int64(cmp.Or(probe.FailureThreshold, defaultThreshold)) * int64(cmp.Or(probe.PeriodSeconds, defaultPeriod))
-	return int64(probe.InitialDelaySeconds) + failures + killSeconds
+	podGrace := ptr.Deref(pod.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
+	grace := ptr.Deref(c.LivenessProbe.TerminationGracePeriodSeconds, podGrace)
+	if grace <= marginSeconds {
+		return 0 // the margin covers the hook
+	}
+	if sleep := c.Lifecycle.PreStop.Sleep; sleep != nil {
+		return min(sleep.Seconds, grace)
+	}
+	return grace
 }
