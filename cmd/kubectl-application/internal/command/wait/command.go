@@ -66,12 +66,18 @@ the current generation is ignored.
 --rollback-on-failure rolls an Application back, without confirmation, if the pods of this release fail or time out. It never does so
 for a conflict, a route, a load balancer, a newer release, a revision that had rolled out before, or one that has rolled out and whose
 containers are not failing. It adds these rules, which --stable-for=0 turns off. "Most" means more than half of the desired replicas.
-  - The release passes once its pods have been ready, without a restart, for --stable-for. The default is a minute, or as long as a
-    liveness probe needs to restart its container, unless that takes over five minutes. An eviction begins the period again.
+  - The release passes once its pods have been ready, without a restart, for --stable-for. The default is a minute. Slow liveness or
+    readiness probes and preStop hooks prolong it, up to five minutes. An eviction begins the period again.
   - It fails at once if most pods have lost their readiness or restarted three times, if most have been unready for a minute after
     they were ready, or at the third restart of a failing container whose pod has been ready or has displaced old pods.
   - --timeout ends the default period with success, unless a container is failing or most pods have lost their readiness or restarted
-    twice. After two evictions the release fails too, but is not rolled back.`,
+    twice. After two evictions the release fails too, but is not rolled back.
+
+With --rollback-on-failure, the command also keeps watching when another field manager intervenes:
+  - If the Deployment is up to date, a conflict on another child fails the release only after its pods have been judged.
+  - If a tool other than kubectl or the operator has paused the Deployment, it waits until the pause ends or --timeout passes.
+  - If the Deployment is scaled to zero while no new pod is ready, because the pods cannot be created or started or keep exiting,
+    the release fails without a rollback.`,
 		Example: `  # Release, and return to the last working revision if the new pods fail
   kubectl apply -f app.yaml && kubectl application wait -f app.yaml --rollback-on-failure
 
@@ -101,7 +107,7 @@ containers are not failing. It adds these rules, which --stable-for=0 turns off.
 	cmd.Flags().BoolVar(&o.rollbackOnFailure, "rollback-on-failure", false,
 		"If the pods of the release fail or time out, roll back, wait up to --timeout again for the old pods, and exit with 1.")
 	cmd.Flags().DurationVar(&o.stableFor, stableForFlag, 0,
-		"How long the new pods must have been ready without a restart. Default with --rollback-on-failure: 1m, or up to 5m for a liveness probe; otherwise 0.")
+		"How long the new pods must have been ready without a restart. Default with --rollback-on-failure: 1m, or up to 5m for slow probes and preStop hooks; otherwise 0.")
 	cli.CompleteNothing(cmd, stableForFlag)
 	cmd.Flags().BoolVar(&o.awaitSync, "await-sync", false,
 		"First wait until the spec contains the values of --filename, for instance because Flux or Argo CD applies the file.")

@@ -37,7 +37,7 @@ func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v roll
 		t.RollbackFailed(err)
 		return false
 	}
-	release := rollout.Release{UID: s.App.UID, AllowYielded: w.allowYielded, AllowUnreachable: true}
+	release := rollout.Release{UID: s.App.UID, AllowYielded: w.allowYielded, AllowUnreachable: true, PodsFirst: true, IsRollback: true}
 	release.Image, _, _ = unstructured.NestedString(restored.Object, "spec", "image")
 	t.Restoring, t.tracker = p.Revision(), &rollout.Tracker{Release: release, Start: time.Now(), Timeout: w.timeout}
 	return true

@@ -151,6 +151,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		return w.cannotRead(t, r.state.PodsErr, timedOut)
 	case v.Outcome == rollout.Succeeded:
 		t.Print(v, nil)
+		t.Warn(v.Warning)
 		warnOfRemovedPorts(ctx, t, r.state)
 		w.succeeded(t, v)
 		return true
@@ -162,6 +163,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		v = v.TimedOut(w.timeout)
 	}
 	t.Failure(v, pods)
+	t.Warn(v.Warning)
 	warnOfRemovedPorts(ctx, t, r.state)
 	if t.Restoring == 0 {
 		w.total.Failed++

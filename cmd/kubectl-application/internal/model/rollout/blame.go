@@ -28,6 +28,8 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 		return errors.New("its spec is no longer that of this release")
 	case s.App.Spec.Paused || s.Deployment != nil && s.Deployment.Spec.Paused:
 		return errors.New("it is paused")
+	case v.HasNoPods:
+		return errors.New("it is scaled to zero")
 	case !v.isAboutPods:
 		return errors.New("the pods of this release are not the cause")
 	case s.Deployment == nil:
@@ -39,6 +41,7 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 	if current == nil {
 		return errors.New("its Deployment has no ReplicaSet for this release")
 	}
+	s, _ = t.setConflictAside(s)
 	pods := activeOf(newPods(s))
 	hasStopped := v.hasLapsed || s.PodsErr == nil && t.hasCrashing(pods, now)
 	switch {

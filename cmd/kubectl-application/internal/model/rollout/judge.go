@@ -36,9 +36,11 @@ type Release struct {
 	AllowUnreachable bool
 	// RequirePods makes zero replicas a failure.
 	RequirePods bool
-	// PodsFirst postpones the failure for a rejected route until the pods have rolled out, so that the route does not
-	// prevent the rollback of failing pods.
+	// PodsFirst postpones the failure for a rejected route, a conflict on another child or another tool's pause, so that
+	// they do not prevent the rollback of failing pods. It also fails a release whose failing pods were scaled to zero.
 	PodsFirst bool
+	// IsRollback reduces a conflict on another child to a warning. It requires PodsFirst.
+	IsRollback bool
 	// StableFor is how long the new pods must have been ready without a restart. If IsStableForDefault is set, a slow
 	// liveness probe prolongs that period, and the timeout ends it with success unless the pods keep failing.
 	StableFor          time.Duration
@@ -87,9 +89,13 @@ type Verdict struct {
 	Next []string
 	// Due, if set, is when a pending verdict changes even if the cluster does not.
 	Due time.Time
-	// HasNoPods is set if the release has succeeded at zero replicas.
+	// HasNoPods is set if the release has ended at zero replicas.
 	HasNoPods bool
+	// Warning, if set, is printed if the wait ends with this verdict.
+	Warning string
 
+	// isPaused is set if the verdict is due to a pause of the Deployment.
+	isPaused bool
 	// isAboutPods is set if the spec has reached the Deployment, and the verdict is due to its pods.
 	isAboutPods bool
 	// hasLapsed is set if most pods have stopped serving, even if they are ready at the moment.
@@ -210,7 +216,7 @@ func obstacle(r Release, o observation) Verdict {
 		return fail(fmt.Sprintf("the image is yielded to %s, so Deployment %s %s (--allow-yielded accepts that)", o.imageOwners, app.Name, liveImage(o)),
 			"application", "take", app.Name, "--field="+desired.ImagePath(app).String())
 	case o.deployment != nil && podhealth.RolloutOf(o.deployment).Paused:
-		return fail(fmt.Sprintf("the rollout of Deployment %s is paused", app.Name), resume(o)...)
+		return Verdict{Outcome: Failed, Message: fmt.Sprintf("the rollout of Deployment %s is paused", app.Name), Next: resume(o), isPaused: true}
 	case isStalled && !deadlinePredatesGeneration(o):
 		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + stalled.Message, isAboutPods: true}
 	}

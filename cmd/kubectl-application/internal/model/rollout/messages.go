@@ -27,6 +27,7 @@ func success(o observation) Verdict {
 		v.Message += " with image " + o.app.Spec.Image
 	}
 	v.Message += counts(o.deployment)
+	v.Warning = yieldedWarning(o.app)
 	if o.podsUnknown && !v.HasNoPods {
 		v.Message += "; restarts of its containers cannot be checked"
 	}

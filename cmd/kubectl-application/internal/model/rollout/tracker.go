@@ -28,6 +28,8 @@ type Tracker struct {
 	restarts restartCounts
 	lives    lives
 	advance  advance
+	// startFailure outlasts the pods, for the verdict at zero replicas.
+	startFailure startFailure
 	// watched are the pods that have to stay up. It is nil until the release has rolled out, and empty after an eviction.
 	watched sets.Set[types.UID]
 	// evicted are the pods of the release that their nodes have evicted. lastEviction describes the latest one, and evictedAt
@@ -59,7 +61,10 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	if t.Pin(s); t.first == nil {
 		return Verdict{Message: "waiting until the spec contains the file: they differ at " + t.FileDifference(s)}, nil
 	}
-	o, pods := observe(s), newPods(s)
+	o := observe(s)
+	s, conflict := t.setConflictAside(s)
+	o.app = s.App
+	pods := newPods(s)
 	active := activeOf(pods)
 	if !o.podsUnknown {
 		isFirstRead := t.lives == nil
@@ -79,6 +84,9 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	v := t.watch(judge(t.Release, o), o, active)
 	v.isAboutPods = v.isAboutPods && o.imageOwners == ""
 	v = t.explainTimeout(t.keepDeadline(t.failFast(v, s, o, active), s, now), o, active)
+	v = t.awaitResume(v, o)
+	v = t.failAtZero(v, s, o, active)
+	v = t.addConflict(v, s.App, conflict)
 	if v.Outcome == Succeeded || s.App.Spec.Image != t.Image {
 		return v, nil
 	}

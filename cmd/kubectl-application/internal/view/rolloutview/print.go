@@ -42,8 +42,11 @@ func (p *Progress) Print(v rollout.Verdict, pods []rollout.PodFailure) {
 	}
 }
 
-// Warn prints a warning about a release that has ended.
+// Warn prints a warning about a release that has ended, unless the warning is empty.
 func (p *Progress) Warn(warning string) {
+	if warning == "" {
+		return
+	}
 	fmt.Fprintf(p.ErrOut, "Warning: %s: %s.\n", p, printable.Text(warning))
 }
 
