@@ -63,7 +63,7 @@ var _ = Describe("The CI job beside other field managers", withControllers, func
 		Expect(session.Err).To(gbytes.Say("last seen failing"))
 		Expect(theApplication(ctx).Spec.Image).To(Equal(unpullableImage))
 
-		scale(ctx, "downscaler", 2)
+		edit(ctx, "downscaler", theDeployment(ctx), "{spec: {replicas: 2}}")
 		r := runManualJob(ctx, "{image: 'a:3', replicas: 5, conflictPolicy: Yield}")
 		Expect(r.code).To(BeZero())
 		Expect(r.stderr).To(MatchRegexp(`Warning: .*yielded.*Deployment \.spec\.replicas \(downscaler\)`))
