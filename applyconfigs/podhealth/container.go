@@ -12,7 +12,7 @@ import (
 const (
 	// recent is how long an exit or an eviction counts. The kubelet, too, forgets a container's crashes once it has run for that long.
 	recent = 10 * time.Minute
-	// minRecovery is the least time that a container must run after its only restart to count as recovered.
+	// minRecovery is the least time that a container must run after a restart to count as recovered.
 	minRecovery = time.Minute
 	// startTime is how long a container may run before it counts as a failure that its pod is not ready.
 	startTime = 15 * time.Second
@@ -127,15 +127,17 @@ func (c *container) keepsExiting(exit *corev1.ContainerStateTerminated, now time
 	case c.waitingReason() == crashLoopBackOff:
 		return true
 	}
-	isTimed := !exit.StartedAt.IsZero() && !exit.FinishedAt.IsZero()
-	lifetime := exit.FinishedAt.Sub(exit.StartedAt.Time)
+	var lifetime time.Duration
+	if !exit.StartedAt.IsZero() && !exit.FinishedAt.IsZero() {
+		lifetime = exit.FinishedAt.Sub(exit.StartedAt.Time)
+	}
 	switch running := c.State.Running; {
 	case exit.Reason == oomKilled:
 		return true
-	case isTimed && lifetime > recent:
+	case lifetime > recent:
 		return false
-	case running != nil && c.RestartCount <= 1: // one exit suggests a loop only until the container has clearly outlived its first run
-		return isTimed && now.Sub(running.StartedAt.Time) <= max(2*lifetime, minRecovery)
+	case running != nil: // an exit suggests a loop only until the container has clearly outlived its previous run
+		return now.Sub(running.StartedAt.Time) <= max(2*lifetime, minRecovery)
 	}
 	return true
 }

@@ -113,7 +113,7 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
 	} else {
 		m.falls.compare(deployment, &found.tally)
-		m.hasCrashed = found.showsCrash(deployment, isAfterFall)
+		m.hasCrashed = found.showsCrash(deployment, m.falls.count > 0)
 	}
 	if !isDue {
 		return m.cause

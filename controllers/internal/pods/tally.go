@@ -15,10 +15,10 @@ import (
 // tally counts the listed pods of a Deployment by their health.
 type tally struct {
 	active int32
-	// unready counts the pods that are unready after having been ready, and longUnready those that have been so for maxUnready.
+	// unready counts the pods that are not ready, and longUnready those that lost their readiness at least maxUnready ago.
 	unready, longUnready int32
-	// hasRestartedTwice is set if a failing pod has a container that has restarted twice, or is about to.
-	hasRestartedTwice bool
+	// restartedTwice says among which pods there is a failing one that has restarted twice.
+	restartedTwice struct{ ready, noLongerReady, neverReady bool }
 	// isSample is set if the Deployment has more pods than were listed.
 	isSample bool
 	// pods has the readiness of each pod, unless the cluster has disrupted that pod.
@@ -52,21 +52,59 @@ func (t *tally) add(pods []corev1.Pod, now time.Time) {
 		if !podhealth.IsDisrupted(pod) {
 			t.pods[pod.UID] = readinessOf(pod)
 		}
-		if since := podhealth.UnreadySince(pod); !since.IsZero() {
-			if t.unready++; now.Sub(since) >= maxUnready {
-				t.longUnready++
-			}
-		}
-		t.hasRestartedTwice = t.hasRestartedTwice || podhealth.IsFailing(pod, now) && slices.ContainsFunc(podhealth.Inspect(pod, now), func(f podhealth.Finding) bool {
-			return f.Exit != nil && (f.Container.RestartCount > 1 || f.Container.RestartCount == 1 && f.Container.State.Running == nil)
+		isReady := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+			return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 		})
+		if !isReady {
+			t.unready++
+		}
+		lostAt := podhealth.UnreadySince(pod)
+		if !lostAt.IsZero() && now.Sub(lostAt) >= maxUnready {
+			t.longUnready++
+		}
+
+		if !hasRestartedTwice(pod, now) {
+			continue
+		}
+		switch {
+		case isReady:
+			t.restartedTwice.ready = true
+		case lostAt.IsZero():
+			t.restartedTwice.neverReady = true
+		default:
+			t.restartedTwice.noLongerReady = true
+		}
 	}
 }
 
-// showsCrash reports whether the pods have stopped serving. If the falls have caused the list, it does not matter for how
-// long the pods have been unready.
-func (t *tally) showsCrash(d *appsv1.Deployment, isAfterFall bool) bool {
-	return t.hasRestartedTwice || t.isMost(d, t.longUnready) || isAfterFall && t.isMost(d, t.unready)
+// hasRestartedTwice reports whether a pod is failing, and has a container that has restarted twice, or is about to.
+func hasRestartedTwice(pod *corev1.Pod, now time.Time) bool {
+	if !podhealth.IsFailing(pod, now) {
+		return false
+	}
+	return slices.ContainsFunc(podhealth.Inspect(pod, now), func(f podhealth.Finding) bool {
+		if f.Exit == nil {
+			return false
+		}
+		restarts := f.Container.RestartCount
+		if f.Container.State.Running == nil {
+			restarts++
+		}
+		return restarts >= 2
+	})
+}
+
+// showsCrash reports whether the pods have stopped serving. hasFallen is set if a pod has become unavailable since the rollout.
+func (t *tally) showsCrash(d *appsv1.Deployment, hasFallen bool) bool {
+	// A program may exit until its dependencies are reachable. That does no harm while the other pods serve.
+	if t.restartedTwice.neverReady && t.isMost(d, t.unready) {
+		return true
+	}
+	// Unless a pod has become unavailable, the restarts of a ready pod were those of its start.
+	if t.restartedTwice.ready && hasFallen {
+		return true
+	}
+	return t.restartedTwice.noLongerReady || t.isMost(d, t.longUnready)
 }
 
 // isMost reports whether a number of the listed pods is more than half of the desired replicas, or of the sample.

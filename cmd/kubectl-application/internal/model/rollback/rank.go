@@ -82,7 +82,7 @@ func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 	switch {
 	case isFailing(s, rs):
 		return Failing
-	case entry.Crashed && (!runsAll || !hasRecovered(s, rs)):
+	case entry.Crashed && !hasRecovered(s, rs):
 		return Crashed
 	case isRecorded:
 		return Served

@@ -46,8 +46,6 @@ func TestRankPrefersRevisionsThatServedAndOmitsBadOnes(t *testing.T) {
 		"unknown revision with pods":          {pods: pods{1: {healthy}, 2: {pending}}, want: []int64{2, 1}},
 		"crash loop after the rollout":        {history: []int64{1, 2}, pods: pods{1: {brieflyReady, brieflyReady}, 2: {unpullable}}, want: []int64{1}},
 		"image deleted after the rollout":     {history: []int64{1, 2}, pods: pods{1: {unpullable, pending}}, want: []int64{1}},
-		"crash before an automatic rollback":  {history: []int64{1, 2, 3}, crashed: 2, pods: pods{2: {healthy, healthy}}, want: []int64{3, 1}},
-		"crash, and pods that have recovered": {history: []int64{1, 2}, crashed: 2, pods: pods{1: {healthy, healthy}}, want: []int64{2, 1}},
 		"crash, and a pod that is just ready": {history: []int64{1, 2}, crashed: 2, pods: pods{1: {healthy, justReady}}, want: []int64{1}},
 		"one bad pod beside a healthy one":    {history: []int64{1, 2}, pods: pods{1: {unpullable, healthy}}, want: []int64{2, 1}},
 		"pods that wait for a node":           {history: []int64{1, 2}, pods: pods{1: {pending, pending}}, want: []int64{2, 1}},

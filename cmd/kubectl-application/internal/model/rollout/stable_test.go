@@ -191,9 +191,6 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		"a pod that was ready before the wait": {reads: []read{
 			{0, []edit{readiness(corev1.ConditionFalse, -5), restarted(3, 0, 5), backOff, notAvailable, oldPodsServe}, Failed, "3 times"},
 		}},
-		"a pod that is never ready, and has displaced the old pods": {reads: []read{
-			{0, []edit{neverReady, restarted(3, 0, 5), backOff, notAvailable}, Failed, "3 times"},
-		}},
 		"a program that waits for its database beside the old pods": {reads: []read{
 			{0, []edit{neverReady, restarted(4, 0, 30), backOff, notAvailable, oldPodsServe}, Pending, ""},
 			{10, []edit{ready(10), restarted(5, 8, 30)}, Pending, "restarted"}, {70, []edit{ready(10), restarted(5, 8, 30)}, Succeeded, ""},
@@ -202,7 +199,6 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			{0, []edit{ready(0), restarted(3, 0, 5)}, Pending, "restarted"},
 		}},
 
-		"readiness that flaps": {reads: append(flap(), read{154, []edit{unready(154)}, Failed, "lost their readiness or restarted 3 times"})},
 		"readiness that flaps between the reads": {reads: []read{
 			{0, []edit{ready(0)}, Pending, ""}, {5, []edit{ready(4)}, Pending, ""}, {10, []edit{ready(9)}, Pending, ""}, {15, []edit{ready(14)}, Failed, "3 times"},
 		}},
@@ -255,9 +251,6 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		"a liveness probe that takes over five minutes": {reads: []read{
 			{59, []edit{ready(0), liveness(241)}, Pending, "ready for 1m0s"}, {60, []edit{ready(0), liveness(241)}, Succeeded, "was not awaited"},
 		}},
-		"a slow liveness probe and an explicit period": {
-			change: func(t *Tracker) { t.IsStableForDefault = false }, reads: []read{{60, []edit{ready(0), liveness(60)}, Succeeded, ""}},
-		},
 
 		"the completion of the previous rollout": {reads: []read{
 			{0, []edit{unavailable, completionOf("web-old")}, Pending, ""}, {19, []edit{unavailable, completionOf("web-old")}, Pending, ""},

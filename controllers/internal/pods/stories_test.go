@@ -1,0 +1,42 @@
+package pods
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"mycompany.io/application-operator/test/support/releasestories"
+)
+
+func TestOperatorMarksOnlyReleasesThatStopServing(t *testing.T) {
+	releasestories.Run(t, func(t *testing.T, story *releasestories.Story) {
+		t.Helper()
+		var mem Memory
+		deployment := unavailableDeployment()
+		for second, snapshot := range story.Snapshots(start, "web") {
+			// The operator reconciles only after a change of the Deployment, or when an inspection is due.
+			isDue := !mem.Next().IsZero() && !mem.Next().After(snapshot.Now)
+			if !isDue && equality.Semantic.DeepEqual(deployment.Status, snapshot.Status) {
+				continue
+			}
+			deployment.Spec.Replicas = &snapshot.Status.Replicas
+			deployment.Status = snapshot.Status
+
+			var revision int64
+			if snapshot.HasRolledOut {
+				revision = 2
+			}
+			mem.CountFalls(deployment, revision, snapshot.Now)
+			mem.Cause(t.Context(), &lister{pods: snapshot.Pods}, deployment, false, snapshot.Now)
+			if snapshot.HasRolledOut && mem.HasCrashed() {
+				if !story.IsMarked {
+					t.Errorf("the revision was marked after %d seconds", second)
+				}
+				return
+			}
+		}
+		if story.IsMarked {
+			t.Error("the revision was not marked")
+		}
+	})
+}
