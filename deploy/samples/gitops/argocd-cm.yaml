@@ -1,5 +1,6 @@
 # An Argo CD health check for Applications. This command adds one key to Argo CD's existing ConfigMap:
-#   kubectl apply --server-side --field-manager=application-health --filename deploy/samples/gitops/argocd-cm.yaml
+#   kubectl patch configmap argocd-cm --namespace argocd --patch-file deploy/samples/gitops/argocd-cm.yaml
+# This file is a patch. Never apply it, because an apply can delete all other keys and labels of the ConfigMap.
 apiVersion: v1
 kind: ConfigMap
 metadata:

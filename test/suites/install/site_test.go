@@ -72,6 +72,7 @@ var _ = Describe("With the manual's commands,", Ordered, Label(onSite), SpecPrio
 		Expect(s.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: shop}})).To(Succeed())
 		Expect(s.run(ctx, "kubectl delete --ignore-not-found -k deploy/default")).To(Succeed(), "removing the installation that the harness made")
 	})
+	Describe("an object that was applied client-side", func() { existingObjectSpecs(&s) })
 	Describe("uninstalling the operator", func() { uninstallSpecs(&s) })
 	Describe("a Helm release that contains an Application", func() { helmReleaseSpecs(&s) })
 	Describe("a manually edited Helm release in a cluster without the operator", func() { upgradeAfterEditsSpecs(&s) })

@@ -91,6 +91,9 @@ func TestUpCommandStartsOneClusterAndDownCommandStopsIt(t *testing.T) {
 // testRunInBackground checks that run uses the cluster in the background instead of starting one.
 func testRunInBackground(t *testing.T, s *state) {
 	g := NewWithT(t)
+	existing := filepath.Join(t.TempDir(), "shop.yaml")
+	g.Expect(os.WriteFile(existing, []byte("apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {team: sales}}"), 0o600)).To(Succeed())
+	kubectl(t, s, "apply", "--filename", existing)
 	for n := range 2 {
 		if n == 1 {
 			// Edit the sample as the printed instructions suggest. The resulting conflict must not block a second run.
@@ -101,6 +104,8 @@ func testRunInBackground(t *testing.T, s *state) {
 		g.Expect(out.String()).To(And(ContainSubstring("Using the control plane in the background"), ContainSubstring("export KUBECONFIG="+s.kubeconfig())))
 	}
 	respondingServer(t, s)
+	// The namespace that was applied client-side must still have its label.
+	kubectl(t, s, "wait", "namespace/shop", "--for=jsonpath={.metadata.labels.team}=sales", "--timeout=0")
 
 	t.Run("run uses the cluster in KUBECONFIG if USE_EXISTING_CLUSTER is set", func(t *testing.T) {
 		g := NewWithT(t)

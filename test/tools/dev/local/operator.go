@@ -65,7 +65,7 @@ func (i *installation) check() error {
 
 // authorize grants the operator's service account the permissions that it has in production.
 func (i *installation) authorize(ctx context.Context, t *terminal) error {
-	if err := createOperatorNamespace(ctx, t.cluster); err != nil {
+	if err := createNamespace(ctx, t.cluster, operatorNamespace); err != nil {
 		return fmt.Errorf("create namespace %s: %w", operatorNamespace, err)
 	}
 	return t.runAll(ctx, []string{"apply", "--server-side", "--kustomize", i.rbac()})
@@ -73,7 +73,11 @@ func (i *installation) authorize(ctx context.Context, t *terminal) error {
 
 // applySamples applies deploy/samples. If the apply fails but all samples exist, it assumes that the user edited them.
 func (i *installation) applySamples(ctx context.Context, t *terminal) error {
-	_, err := t.kubectl(ctx, "apply", "--server-side", "--kustomize", i.samples())
+	if err := createNamespace(ctx, t.cluster, sampleNamespace); err != nil {
+		return fmt.Errorf("create namespace %s: %w", sampleNamespace, err)
+	}
+	const withoutNamespace = "--selector=!" + corev1.LabelMetadataName
+	_, err := t.kubectl(ctx, "apply", "--server-side", "--kustomize", i.samples(), withoutNamespace)
 	if err == nil {
 		return nil
 	}
@@ -84,17 +88,16 @@ func (i *installation) applySamples(ctx context.Context, t *terminal) error {
 	return nil
 }
 
-// createOperatorNamespace creates the namespace that deploy/rbac refers to. Applying deploy/manager, which defines it,
-// would also create the operator's Deployment.
-func createOperatorNamespace(ctx context.Context, c *cluster.Cluster) error {
+// createNamespace creates a namespace unless it exists. An apply could remove the labels of an existing one.
+func createNamespace(ctx context.Context, c *cluster.Cluster, name string) error {
 	client, err := kubernetes.NewForConfig(c.Config())
 	if err != nil {
 		return err
 	}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: operatorNamespace}}
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	_, err = client.CoreV1().Namespaces().Create(ctx, namespace, metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {
-		return nil // a second run in the same cluster
+		return nil
 	}
 	return err
 }

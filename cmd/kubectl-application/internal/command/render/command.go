@@ -38,7 +38,10 @@ the Service lacks a name. A warning names a port that a probe or hook uses and i
 
 "kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference
 only if the file has the Application's uid, which the API server assigns. Do not apply output without that reference to
-an existing child: the child would lose its owner.`,
+an existing child: the child would lose its owner.
+
+Warning: do not apply the output to an object that was applied client-side. kubectl would delete every field of that
+earlier apply that the output lacks. To take such an object over, use "kubectl application import --adopt".`,
 		Example: `  # What will the operator apply for this file?
   kubectl application render -f app.yaml
 
