@@ -16,6 +16,7 @@ import (
 	"helm.sh/helm/v4/pkg/engine"
 	"helm.sh/helm/v4/pkg/kube"
 	"helm.sh/helm/v4/pkg/strvals"
+	"k8s.io/client-go/rest"
 
 	"mycompany.io/application-operator/test/support/harness"
 )
@@ -90,7 +91,8 @@ func (j *journey) installTeamChart() {
 
 func (j *journey) installWith(c *chart.Chart, values common.Values, takesOwnership bool) error {
 	install := action.NewInstall(j.release.config)
-	install.Namespace, install.ReleaseName, install.ServerSideApply, install.TakeOwnership = j.namespace, j.release.name, true, takesOwnership
+	install.Namespace, install.ReleaseName, install.TakeOwnership = j.namespace, j.release.name, takesOwnership
+	install.ServerSideApply = !j.isClientSide
 	install.WaitStrategy, install.Timeout, install.DisableOpenAPIValidation = kube.HookOnlyStrategy, harness.Timeout, true
 	_, err := install.RunWithContext(j.t.Context(), c, values)
 	return err
@@ -186,6 +188,40 @@ func (j *journey) followRemedy(err error, want string) {
 	j.run(append(strings.Fields(command), "--yes")...)
 }
 
+func repeatSkippedChanges(j *journey) {
+	const changes = "image.tag=2,application.env[0].name=ADDED,application.env[0].value=a,application.env[0].valueFrom=null"
+	j.isClientSide = true
+	j.installTeamChart()
+	values := j.adoptAsValues()
+	j.Expect(j.messages).To(ContainSubstring("exactly the printed spec"))
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, changes)).To(Succeed())
+	j.expectImage("shop:1")
+
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "")).To(Succeed())
+	j.expectSameObjects()
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, changes)).To(Succeed())
+	j.expectImage("shop:2")
+	j.Expect(j.deployment().Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Name", "ADDED")))
+}
+
+func upgradeWithoutReadingApplications(j *journey) {
+	j.installTeamChart()
+	j.kubectl("create", "role", "ci", "--verb=*", "--resource="+adoptedKinds)
+	j.kubectl("create", "rolebinding", "ci", "--role=ci", "--user=ci")
+	config := rest.CopyConfig(j.env.Config())
+	config.Impersonate.UserName = "ci"
+	restricted, err := newHelmCluster(config)
+	j.Expect(err).NotTo(HaveOccurred())
+	j.release.config.RESTClientGetter = restricted // for the template's lookups
+	j.release.config.Capabilities = nil
+
+	template := string(loadExample(j.WithT).Templates[0].Data)
+	j.Eventually(func() error {
+		return j.upgradeTo(j.teamChart("applicationFallback=0.yaml", oldManifests, template), "", "image.tag=2")
+	}).Should(Succeed())
+	j.Expect(j.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "shop:2")))
+}
+
 func liveWithAnAdoptedChart(j *journey) {
 	j.release.config.Capabilities = nil // the template asks for the cluster's kinds
 	template := string(loadExample(j.WithT).Templates[0].Data)
@@ -221,13 +257,14 @@ func liveWithAnAdoptedChart(j *journey) {
 	j.t.Log("going back on purpose")
 	j.Expect(upgrade(values, "image.tag=2,application.deletionPolicy=Orphan")).To(Succeed())
 	j.expectImage("shop:2")
-	j.Expect(j.upgradeWith(both(), valuesOf(j.WithT, "", "image.tag=2"), func(u *action.Upgrade) { u.ForceConflicts = true })).To(Succeed())
+	j.Expect(j.upgradeWith(both(), valuesOf(j.WithT, "", "image.tag=2"), func(u *action.Upgrade) { u.ForceConflicts = !j.isClientSide })).To(Succeed())
 	expectOrphans()
 
 	j.t.Log("adopting again")
 	j.followRemedy(upgrade(values, "image.tag=3"), "import web --adopt")
 	j.expectSameObjects()
-	j.Expect(j.upgradeTo(both(), values, "image.tag=3")).To(Succeed())
+	j.Expect(j.upgradeTo(both(), values, "image.tag=2")).To(Succeed())
+	j.Expect(upgrade(values, "image.tag=3")).To(Succeed())
 	expectRelease("3")
 
 	j.t.Log("uninstalling and installing")
@@ -236,13 +273,14 @@ func liveWithAnAdoptedChart(j *journey) {
 	next := valuesOf(j.WithT, values, "image.tag=4")
 	j.followRemedy(j.installWith(both(), next, false), "import web --adopt")
 	j.expectSameObjects()
-	j.Expect(j.installWith(both(), next, true)).To(Succeed())
+	j.Expect(j.installWith(both(), valuesOf(j.WithT, values, "image.tag=3"), true)).To(Succeed())
+	j.Expect(upgrade(values, "image.tag=4")).To(Succeed())
 	expectRelease("4")
 
 	j.t.Log("installing with a template that has no check, and upgrading")
 	j.Expect(j.release.uninstall()).To(Succeed())
 	expectOrphans()
-	j.Expect(j.release.install(j.t.Context(), true, strings.Replace(j.application, "shop:1", "shop:4", 1))).To(Succeed())
+	j.Expect(j.release.install(j.t.Context(), !j.isClientSide, strings.Replace(j.application, "shop:1", "shop:4", 1))).To(Succeed())
 	j.Eventually(func() string { status, _, _ := j.try("status", "web"); return status }).Should(ContainSubstring("kubectl application adopt web"))
 	_, refusal, _ := j.try("import", "web", "--adopt", "--yes")
 	j.Expect(refusal).To(ContainSubstring("kubectl application adopt web"))

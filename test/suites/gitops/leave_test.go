@@ -147,6 +147,36 @@ func TestLeavingADeploymentTool(t *testing.T) {
 	run("Two releases of one chart keep their pods and their values with the example template", adoptTwoReleases)
 	run("The example chart replaces a release's chart only after the adoption", switchToExampleChart)
 	run("With the example template, each of Helm's commands releases or fails with a remedy, and keeps the pods", liveWithAnAdoptedChart)
+	run("With the example template, a client-side release can follow the same remedies", func(j *journey) {
+		j.isClientSide = true
+		liveWithAnAdoptedChart(j)
+	})
+	run("The changes that a client-side upgrade has skipped while taking ownership arrive after two more upgrades", repeatSkippedChanges)
+	run("An upgrade that switches to Server-Side Apply can take ownership and release at once", func(j *journey) {
+		j.isClientSide = true
+		j.installTeamChart()
+		values := valuesOf(j.WithT, j.adoptAsValues(), "image.tag=2")
+		j.Expect(j.upgradeWith(loadExample(j.WithT), values, func(upgrade *action.Upgrade) {
+			upgrade.TakeOwnership = true
+			upgrade.ServerSideApply = "true"
+		})).To(Succeed())
+		j.expectImage("shop:2")
+	})
+	run("After an import with the wrong field manager, a transfer lets the tool remove a variable", func(j *journey) {
+		j.sync(oldManifests)
+		j.adopt("--field-manager=helm")
+		j.sync(j.application)
+		withoutEnv := regexp.MustCompile(`(?s)  env:.*fieldPath: metadata.name\n`).ReplaceAllString(j.application, "")
+		j.sync(withoutEnv)
+		j.run("wait", "web")
+		j.Expect(j.deployment().Spec.Template.Spec.Containers[0].Env).To(HaveLen(1))
+
+		j.run("transfer", "appl/web", "--from=helm", "--to=kustomize-controller", "--yes")
+		j.sync(withoutEnv)
+		j.run("wait", "web")
+		j.Expect(j.deployment().Spec.Template.Spec.Containers[0].Env).To(BeEmpty())
+	})
+	run("A release that is not adopted needs no permission to read Applications", upgradeWithoutReadingApplications)
 	for verb, image := range map[string]string{"keep": "shop:hot", "take": "shop:1"} {
 		run("The import fails while an image from the old manifest blocks the Application, until "+verb+" ends the conflict", func(j *journey) {
 			j.sync(oldManifests)
@@ -178,6 +208,8 @@ type journey struct {
 	helm              *helmCluster
 	plugin, namespace string
 	release           *helmRelease
+	// isClientSide makes installWith run "helm install --server-side=false".
+	isClientSide bool
 	// inventory lists the objects of Flux's last sync.
 	inventory []*unstructured.Unstructured
 	// before has the UIDs of the objects and their pods before the adoption.

@@ -2,6 +2,8 @@
 {{- if .Values.application }}
   {{- $name := .Values.applicationName | default .Release.Name | toString }}
   {{- $spec := deepCopy .Values.application }}
+  {{- $otherManagers := "Under Flux or Argo CD, take --field-manager from the table in the operator's deploy/docs/adopt.md." }}
+  {{- $nextSteps := "Then deploy exactly the spec that it prints, with the running image tag and --take-ownership. Make changes in the next upgrade, because a client-side release would skip them in this one." }}
 
   {{- /* The operator leaves a Deployment alone that has no owner and no consent, as after an uninstall, so the release would change nothing. */}}
   {{- $named := lookup "apps/v1" "Deployment" .Release.Namespace $name }}
@@ -9,7 +11,7 @@
     {{- if lookup "application.mycompany.io/v1alpha1" "Application" .Release.Namespace $name }}
       {{- fail (printf "Deployment %s is not adopted. First run: kubectl application adopt %[1]s --namespace=%s" $name .Release.Namespace) }}
     {{- end }}
-    {{- fail (printf "Deployment %s is not adopted. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (then repeat this command with --take-ownership)" $name .Release.Namespace) }}
+    {{- fail (printf "Deployment %s is not adopted. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (%s) %s" $name .Release.Namespace $otherManagers $nextSteps) }}
   {{- end }}
 
   {{- /*
@@ -24,7 +26,7 @@
     {{- $isKept := eq (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" }}
     {{- $isReleased := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
     {{- if and $isReleased (not $isKept) }}
-      {{- fail (printf "Deployment %s is not adopted, or lacks Helm's keep annotation. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (if the chart still has its manifest, annotate it with helm.sh/resource-policy=keep instead)" .metadata.name .metadata.namespace) }}
+      {{- fail (printf "Deployment %s is not adopted, or lacks Helm's keep annotation. First run: kubectl application import %[1]s --adopt --field-manager=helm --namespace=%s (%s) %s If the chart still has the Deployment's manifest, annotate it with helm.sh/resource-policy=keep instead." .metadata.name .metadata.namespace $otherManagers $nextSteps) }}
     {{- end }}
   {{- end }}
 
@@ -78,10 +80,15 @@ spec:
     {{- range regexSplit "(?m)^---" $fallback -1 }}
       {{- $manifest := fromYaml . }}
       {{- if eq (toString $manifest.kind) "Deployment" }}
-        {{- $live := lookup "application.mycompany.io/v1alpha1" "Application" $.Release.Namespace (toString $manifest.metadata.name) }}
+        {{- /* A release that is not adopted needs no permission to read Applications. */}}
+        {{- $name := toString $manifest.metadata.name }}
+        {{- $live := dict }}
+        {{- if dig "metadata" "ownerReferences" list (lookup "apps/v1" "Deployment" $.Release.Namespace $name) }}
+          {{- $live = lookup "application.mycompany.io/v1alpha1" "Application" $.Release.Namespace $name }}
+        {{- end }}
         {{- $isReleased := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $live) $.Release.Name }}
         {{- if and $isReleased (ne (dig "spec" "deletionPolicy" "" $live) "Orphan") }}
-          {{- fail (printf "The value application is empty, so this upgrade would delete Application %s with its pods. Pass this release's values. To go back to the old manifests, first upgrade with those values and --set application.deletionPolicy=Orphan, and then without them and, in Helm 4, with --force-conflicts." $live.metadata.name) }}
+          {{- fail (printf "The value application is empty, so this upgrade would delete Application %s with its pods. Pass this release's values. To go back to the old manifests, first upgrade with those values and --set application.deletionPolicy=Orphan, and then without them and, if the release is server-side, with --force-conflicts." $live.metadata.name) }}
         {{- end }}
       {{- end }}
     {{- end }}

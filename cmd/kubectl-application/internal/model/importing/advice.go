@@ -11,7 +11,7 @@ import (
 // orphanAdvice explains the deletionPolicy. Without it, "git revert" or "helm rollback" would delete the adopted objects.
 const orphanAdvice = "With deletionPolicy Orphan, the objects are kept if their Application is deleted, for example when its commit is reverted. " +
 	"Argo CD must prune in the background for that. " +
-	"Remove the field once you no longer need to go back. " + rollbackDeletes
+	"Keep the field. " + rollbackDeletes
 
 const rollbackDeletes = "Without it, a revert or a helm rollback to before the adoption deletes the workload."
 

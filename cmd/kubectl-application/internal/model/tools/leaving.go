@@ -20,6 +20,8 @@ const (
 		"The upgrade of a release that is not adopted would delete its objects."
 	useExampleChart = `Replace their manifests with the template of the operator's example chart, deploy/samples/chart, and pass the printed spec ` +
 		`as the value "application". A plain copy of the Application would ignore values such as image.tag. The chart's README has the commands.`
+	changeNothingYet = "That upgrade must render exactly the printed spec, with the running image tag. Make changes in the next one, " +
+		"because a client-side release reports success without applying them."
 )
 
 // Helm's upgrade and rollback read the keep annotation from the live object, but uninstall reads it from the stored
@@ -28,7 +30,7 @@ var leaving = map[*Tool][]string{
 	Helm: {
 		adoptEveryRelease,
 		useExampleChart,
-		"Upgrade the release with those values, and this once with --take-ownership.",
+		"Upgrade the release with those values, and this once with --take-ownership. " + changeNothingYet,
 		`"helm uninstall" still deletes them while the release's latest revision has their manifests, also after a "helm rollback". ` +
 			"It ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. Helm 4 can fail with a conflict even if they are unchanged, " +
@@ -37,7 +39,7 @@ var leaving = map[*Tool][]string{
 	FluxHelm: {
 		adoptEveryRelease,
 		useExampleChart,
-		"Put those values into the HelmRelease, and let Flux upgrade the release.",
+		"Put those values into the HelmRelease, and let Flux upgrade the release. " + changeNothingYet,
 		`Deleting the HelmRelease, its remediation by uninstalling, and "helm uninstall" still delete them while the release's latest ` +
 			"revision has their manifests. Helm's uninstall ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. The upgrade can fail with a conflict even if they are unchanged, " +

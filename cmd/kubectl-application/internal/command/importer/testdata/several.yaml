@@ -44,8 +44,8 @@ spec:
     matchLabels:
       app.kubernetes.io/name: argocd-server
   # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
-  # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
-  # back. Without it, a revert or a helm rollback to before the adoption deletes the workload.
+  # reverted. Argo CD must prune in the background for that. Keep this line. Without it, a revert or a helm
+  # rollback to before the adoption deletes the workload.
   deletionPolicy: Orphan
   deployment:
     metadata:
@@ -113,8 +113,8 @@ spec:
     matchLabels:
       app: nginx
   # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
-  # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
-  # back. Without it, a revert or a helm rollback to before the adoption deletes the workload.
+  # reverted. Argo CD must prune in the background for that. Keep this line. Without it, a revert or a helm
+  # rollback to before the adoption deletes the workload.
   deletionPolicy: Orphan
 ---
 # The Deployment gets the labels app.kubernetes.io/instance=wordpress,
@@ -149,8 +149,8 @@ spec:
       app: wordpress
       tier: frontend
   # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
-  # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
-  # back. Without it, a revert or a helm rollback to before the adoption deletes the workload.
+  # reverted. Argo CD must prune in the background for that. Keep this line. Without it, a revert or a helm
+  # rollback to before the adoption deletes the workload.
   deletionPolicy: Orphan
   deployment:
     spec:
