@@ -30,6 +30,9 @@ import (
 // "emptyDir: {}" and "ingress: [{}]" keep their meaning. A zero struct that is tagged omitempty stays if it has such a field, as in
 // "tls: {enabled: false}", because Create stores that too. It adds no default. An unstructured object has no tags, so it keeps its zero values.
 //
+// A wholly zero spec of a type in k8s.io/api is left out, so an object with only metadata can label or annotate a live one. The zero spec
+// of a NetworkPolicy stays, because it means "deny all".
+//
 // Pass an object that you have built. One that was read from the API server also has the defaults and the values of other managers, and
 // the apply would claim them all.
 //
@@ -59,6 +62,9 @@ func FromObject(scheme *runtime.Scheme, object client.Object) (runtime.ApplyConf
 		return nil, fmt.Errorf("ssa: encoding %s: %w", identity{kind.GroupKind(), client.ObjectKeyFromObject(object)}, err)
 	}
 	delete(content, "status")
+	if hasUnsetSpec(object) {
+		delete(content, "spec")
+	}
 	metadata, _ := content["metadata"].(map[string]any)
 	for _, name := range []string{
 		"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid",
@@ -68,6 +74,23 @@ func FromObject(scheme *runtime.Scheme, object client.Object) (runtime.ApplyConf
 	result := &unstructured.Unstructured{Object: content}
 	result.SetGroupVersionKind(kind)
 	return client.ApplyConfigurationFromUnstructured(result), nil
+}
+
+// hasUnsetSpec reports whether an object has a spec of a built-in type that sets nothing.
+func hasUnsetSpec(object client.Object) bool {
+	v := reflect.Indirect(reflect.ValueOf(object))
+	if v.Kind() != reflect.Struct {
+		return false
+	}
+	field, hasSpec := layoutOf(v.Type()).fields["spec"]
+	if !hasSpec {
+		return false
+	}
+	spec, err := v.FieldByIndexErr(field.index)
+	if err != nil || !spec.IsZero() {
+		return false
+	}
+	return strings.HasPrefix(spec.Type().PkgPath(), "k8s.io/api/") && spec.Type().Name() != "NetworkPolicySpec"
 }
 
 // contentOf returns the set values of an object. It encodes by package json, as a client does: the unstructured converter differs for

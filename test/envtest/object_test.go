@@ -101,6 +101,33 @@ func TestAnAppliedObjectEqualsTheCreatedOne(t *testing.T) {
 	}
 }
 
+func TestAnObjectWithOnlyMetadataAnnotatesTheLiveOne(t *testing.T) {
+	for _, subject := range []struct{ apiVersion, kind, manifest string }{
+		{"apps/v1", "StatefulSet", "{spec: {serviceName: db, " + mutablePod + "}}"},
+		{"batch/v1", "CronJob", "{spec: {schedule: '@daily', jobTemplate: {spec: {template: " + sparePod + "}}}}"},
+		{"autoscaling/v2", "HorizontalPodAutoscaler", "{spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}}}"},
+	} {
+		t.Run(subject.kind, func(t *testing.T) {
+			f := newFixture(t, kind{gvk: schema.FromAPIVersionAndKind(subject.apiVersion, subject.kind)})
+			f.must(admin.Create(t.Context(), f.parse(subject.manifest), client.FieldOwner("creator")))
+			empty, err := clientscheme.Scheme.New(f.gvk)
+			f.must(err)
+			object := empty.(client.Object)
+			object.SetNamespace(namespace)
+			object.SetName(f.name)
+			object.SetAnnotations(map[string]string{"team": "sales"})
+
+			desired, err := ssa.FromObject(clientscheme.Scheme, object)
+			f.must(err)
+			result, err := f.applier.Apply(t.Context(), desired, f.live(), ssa.Options{})
+			f.must(err)
+			if result.Action != ssa.Configured || f.stored().GetAnnotations()["team"] != "sales" {
+				t.Errorf("got %s and the conflicts %v", result.Action, result.Conflicts)
+			}
+		})
+	}
+}
+
 // compareWithCreate creates an object as its Go type, if it has one, and applies it under a second name. It then takes over the first.
 func compareWithCreate(f *fixture, known *runtime.Scheme, manifest string) {
 	ctx := f.t.Context()
