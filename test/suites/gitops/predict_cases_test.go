@@ -36,6 +36,12 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 		return strings.Replace(plain, "spec: {containers", "spec: {topologySpreadConstraints: ["+list+"], containers", 1)
 	}
 	const hard, soft = "{topologyKey: zone, maxSkew: 2, whenUnsatisfiable: DoNotSchedule}, ", "{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}"
+	pod := func(fields string) string {
+		return strings.Replace(plain, "spec: {containers", "spec: {"+fields+", containers", 1)
+	}
+	account, defaultAccount := pod("serviceAccountName: web"), pod("serviceAccountName: default")
+	const accountStays = "(?s)serviceAccountName.*stays.*serviceAccountName: default"
+	dns := deploymentWith("", "ports: [{name: u, containerPort: 53, protocol: UDP}, {name: t, containerPort: 53}]")
 	const syncFirst = "First sync the unchanged manifests server-side"
 	for n, test := range []struct {
 		name                          string
@@ -116,6 +122,21 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 			code: 1, output: `(?s)lose \d list item.*--server-side=true`, has: `"name":"t"`, lacks: `"name":"u"`},
 		{name: "client-side Helm keeps two unchanged ports with one number", by: helmClientSide, installed: ports(https + quic), next: ports(https + quic),
 			output: "No conflicts", has: `"name":"u"`},
+		{name: "server-side Helm leaves a removed serviceAccountName", by: helmServerSide, installed: account, next: plain,
+			code: 1, output: accountStays, remedied: defaultAccount, has: `"serviceAccountName":"default"`},
+		{name: "client-side Helm leaves a removed serviceAccountName", by: helmClientSide, installed: account, next: plain,
+			code: 1, output: accountStays, remedied: defaultAccount, has: `"serviceAccountName":"default"`},
+		{name: "client-side Argo CD leaves a removed serviceAccountName", by: argoClientSide, installed: account, next: plain,
+			code: 1, output: accountStays, remedied: defaultAccount, has: `"serviceAccountName":"default"`},
+		{name: "the default ServiceAccount may leave the manifest", by: helmServerSide, installed: defaultAccount, next: plain, output: "No conflicts"},
+		{name: "serviceAccountName may give way to its alias", by: helmServerSide, installed: account, next: pod("serviceAccount: web"),
+			output: "No conflicts", has: `"serviceAccountName":"web"`},
+		{name: "serviceAccountName is removed together with its alias", by: helmServerSide, installed: pod("serviceAccount: web, serviceAccountName: web"),
+			next: plain, output: "No conflicts", lacks: `"serviceAccountName"`},
+		{name: "client-side Helm keeps an unchanged TCP port after the UDP port with its number", by: helmClientSide, installed: dns, next: dns,
+			output: "No conflicts", has: `"protocol":"UDP"`},
+		{name: "client-side Helm keeps the same order of ports in a Service", by: helmClientSide, installed: ports(quic + ", " + https),
+			next: ports(quic + ", " + https), output: "No conflicts", has: `"protocol":"UDP"`},
 		{name: "client-side Argo CD merges two constraints with one topologyKey", by: argoClientSide, installed: spread(hard), next: spread(hard + soft),
 			code: 1, output: `(?s)lose \d list item.*ServerSideApply=true`, has: "ScheduleAnyway"},
 		{name: "a selector that a controller has extended goes into the chart", by: helmServerSide, installed: serviceWith("a: b"), editor: "injector",
@@ -169,6 +190,22 @@ func testPredictedCases(t *testing.T, c *predictionCluster) {
 			}
 		})
 	}
+}
+
+func testKubectlWithAnotherManager(t *testing.T, c *predictionCluster) {
+	g, ctx := NewWithT(t), t.Context()
+	const settings = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: client-side}, data: {%s: x}}"
+	g.Expect(c.run(ctx, "kubectl apply -f -", fmt.Sprintf(settings, "a")).code).To(BeZero())
+	g.Expect(c.run(ctx, "kubectl label configmap/client-side team=sales", "").code).To(BeZero())
+
+	next := fmt.Sprintf(settings, "b")
+	r := c.run(ctx, "kubectl application conflicts -f - --field-manager=ci", next)
+	g.Expect(r.code).To(BeZero())
+	g.Expect(r.stdout).To(And(MatchRegexp(`\.data\.a\n +Warning: kubectl .* would delete`), MatchRegexp(`\.team\n.*leaves it alone`)))
+	g.Expect(c.run(ctx, helmServerSide.conflictsCommand(), next).stdout).NotTo(ContainSubstring("would delete"))
+
+	r = c.run(ctx, "kubectl apply --server-side --field-manager=ci -f - --output=jsonpath='{.data} {.metadata.labels.team}'", next)
+	g.Expect(r.stdout).To(Equal(`{"b":"x"} sales`))
 }
 
 func testUncomparedManifests(t *testing.T, c *predictionCluster) {

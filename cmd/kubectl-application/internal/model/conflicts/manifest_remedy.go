@@ -202,6 +202,13 @@ func (a adviser) forDeletion(f *toolapply.Finding) []option {
 }
 
 func (a adviser) forLeftover(f *toolapply.Finding) []option {
+	if f.IsServiceAccount {
+		return []option{
+			{Resolution: Resolution{Outcome: UseDesired, Description: `Write "serviceAccountName: default" into the manifest, because the API server ` +
+				"restores a removed name from its alias serviceAccount. Otherwise no pod can be created once that ServiceAccount is deleted"}},
+			keepLive(SetLiveValue, "If the pods still need that ServiceAccount, put its name back into the manifest"),
+		}
+	}
 	remove := a.take(f, "Transfer the field to %q, whose next apply then deletes it")
 	if len(f.Owners) == 0 {
 		remove.Description, remove.deletesKeys = "Delete the key, because an apply never deletes one that has left stringData", true
@@ -223,6 +230,10 @@ func (a adviser) forReset(f *toolapply.Finding) []option {
 // forNote offers a command only for fields that people have added. The fields of controllers, the data of Secrets and
 // the replica count are rarely obsolete, and costly to lose.
 func (a adviser) forNote(f *toolapply.Finding) []option {
+	if a.wouldKubectlDelete(f) {
+		return []option{keepLive(SetLiveValue, "Warning: "+a.Method.KubectlCommand()+" would delete the field, because kubectl takes over "+
+			"the fields of a client-side apply. To keep the field, put it into the manifest, or use kubectl patch instead")}
+	}
 	isReplicas := f.Path.Equals(toolapply.ReplicasPath)
 	stays := keepLive("", "Owned by "+ownersOf(f)+" and not in the manifest, so the apply leaves it alone")
 	if a.Method.ClientSide && a.Method.UsesHelm() {
@@ -240,6 +251,15 @@ func (a adviser) forNote(f *toolapply.Finding) []option {
 		return []option{stays}
 	}
 	return []option{stays, a.needsServerSide(a.take(f, "Only if the field is obsolete, transfer it to %q. Warning: its next apply then deletes the field"))}
+}
+
+// wouldKubectlDelete reports whether a field is lost if the manager, which is no known tool, applies through kubectl.
+func (a adviser) wouldKubectlDelete(f *toolapply.Finding) bool {
+	if a.Method.ClientSide || a.Method.IsKnown() {
+		return false
+	}
+	isKept := slices.ContainsFunc(f.Owners, func(e managedfields.Entry) bool { return !tools.IsClientSide(e) })
+	return len(f.Owners) > 0 && !isKept
 }
 
 func keepLive(edit ManifestEdit, description string) option {

@@ -81,11 +81,31 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 		return nil, err
 	}
 	previous := owned.Object().Object
+	p.dropDefaultedProtocols(previous)
 	p.restoreRepetitions(previous)
 	if isSecret(live) {
 		p.restoreStringData(previous)
 	}
 	return previous, nil
+}
+
+// dropDefaultedProtocols removes the protocol from each port of Helm's previous manifest for which the new manifest has
+// none. As a list key, it has outlasted the removal of the other defaults, and the patch would delete it from the first port
+// with that number.
+func (p *prediction) dropDefaultedProtocols(previous map[string]any) {
+	if !isBuiltIn(p.Live) {
+		return
+	}
+	for path := range p.intent.Fields().All() {
+		if path[len(path)-1].Key == nil {
+			continue
+		}
+		before, _ := ownership.ValueAt(previous, path).(map[string]any)
+		next, _ := ownership.ValueAt(p.manifest.Object, path).(map[string]any)
+		if before["protocol"] == string(corev1.ProtocolTCP) && next["protocol"] == nil {
+			delete(before, "protocol")
+		}
+	}
 }
 
 // restoreStringData adds stringData to the approximation of Helm's previous manifest. An Update entry records each key

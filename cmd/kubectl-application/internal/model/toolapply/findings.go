@@ -28,6 +28,7 @@ func (p *prediction) classify(after *unstructured.Unstructured) error {
 	p.findConflicts(after)
 	p.findReplicaChange(after)
 	p.findOverwritten(after, changes)
+	p.findLeftoverServiceAccount(after)
 	if !p.Method.ClientSide {
 		p.findLeftovers(after)
 	}

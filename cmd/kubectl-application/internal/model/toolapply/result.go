@@ -60,6 +60,8 @@ type Finding struct {
 	IsRepeated bool
 	// IsLostItem is set for a list item of the manifest that a client-side patch drops, or merges with another one.
 	IsLostItem bool
+	// IsServiceAccount is set for a serviceAccountName that the API server restores from its alias serviceAccount.
+	IsServiceAccount bool
 }
 
 // Forecast is the prediction for one object.

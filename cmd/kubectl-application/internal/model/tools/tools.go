@@ -105,3 +105,6 @@ func ByManager(manager string) *Tool {
 	}
 	return &Tool{Name: manager, Manager: manager}
 }
+
+// IsKnown reports whether the plugin knows how the tool applies.
+func (t *Tool) IsKnown() bool { return slices.Contains(table, t) }
