@@ -98,6 +98,18 @@ var _ = Describe("The plugin warns", func() {
 		Expect(succeeds(ctx, "status", "web", "--output=json")).NotTo(ContainSubstring("StaleTargetPort"))
 	})
 
+	It("of a renamed port without advice that the CRD rejects, and not of a Service that is deleted", func(ctx SpecContext) {
+		const exposed = "image: 'a:1', expose: ClusterIP, port: 8080"
+		givenSynced(ctx, "{"+exposed+"}")
+		r := diff(ctx, "image: 'a:1'")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).NotTo(ContainSubstring("targetPort"))
+
+		mustKubectl(ctx, "expose", "deployment/web", "--name=admin", "--port=81", "--target-port=app", "--labels=a=b")
+		Expect(diff(ctx, "image: 'a:1'").stderr).To(ContainSubstring("Port 81 of service/admin"))
+		Expect(diff(ctx, exposed+", portName: http").stderr).To(And(ContainSubstring("Port 81 of service/admin"), Not(ContainSubstring("additionalPorts"))))
+	})
+
 	// Each step is a spec that follows the advice, and for which diff must warn of nothing.
 	DescribeTable("of a new number that refuses requests, with advice that avoids it", withControllers, func(ctx SpecContext, before, after, advice string, steps ...string) {
 		const exposed = "image: 'a:1', expose: ClusterIP, "

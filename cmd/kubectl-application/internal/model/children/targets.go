@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
@@ -65,11 +66,16 @@ func (r Releases) StaleReferences(own *Child, all Services) []StaleReference {
 		stale, ownName = append(stale, own.staleTargets(r)...), own.Object.Name(own.App)
 	}
 	for i := range all.Items {
-		if service := &all.Items[i]; service.Name != ownName && reach.Selects(&service.Spec, r.Current) {
-			for _, port := range service.Spec.Ports {
-				if r.hasRemoved(portref.Of(port)) {
-					stale = append(stale, staleTarget(service.Name, port, ""))
-				}
+		service := &all.Items[i]
+		if service.Name == ownName || !reach.Selects(&service.Spec, r.Current) {
+			continue
+		}
+		if own != nil && own.App.Spec.Expose == "" && metav1.IsControlledBy(service, own.App) {
+			continue // the operator deletes this Service
+		}
+		for _, port := range service.Spec.Ports {
+			if r.hasRemoved(portref.Of(port)) {
+				stale = append(stale, staleTarget(service.Name, port, ""))
 			}
 		}
 	}
@@ -171,8 +177,11 @@ func staleTarget(service string, port corev1.ServicePort, remedy string) (stale 
 		stale.Service, remedy = service, "correct its targetPort in that Service"
 	}
 	target := portref.Of(port)
-	stale.Message = fmt.Sprintf("Port %d of service/%s targets %s port %s, which the pods of this release do not declare: %s. %s",
-		port.Port, service, target.Protocol, target.Target.String(), remedy, stillListens)
+	stale.Message = fmt.Sprintf("Port %d of service/%s targets %s port %s, which the pods of this release do not declare: %s",
+		port.Port, service, target.Protocol, target.Target.String(), remedy)
+	if target.IsNumber() { // a renamed port keeps its number, for which the CRD allows no second entry
+		stale.Message += ". " + stillListens
+	}
 	return stale
 }
 
