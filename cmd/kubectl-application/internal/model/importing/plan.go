@@ -44,6 +44,9 @@ type Planner struct {
 	ForChart bool
 	// Target selects the cluster in the commands that errors suggest.
 	Target func(namespace string) shell.Target
+
+	// verticalAutoscalers has the VerticalPodAutoscalers of each namespace that was listed.
+	verticalAutoscalers map[string][]*unstructured.Unstructured
 }
 
 // Plan is the import of one Deployment and its Service.
@@ -113,6 +116,7 @@ func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 			return err
 		}
 	}
+	pl.warnOfVerticalAutoscalers(ctx, p)
 	if pl.Adopt || pl.All {
 		return p.Refusal
 	}
