@@ -64,6 +64,16 @@ func TestPages(t *testing.T) {
 			chromedp.WaitVisible(`//table[@class="tree"]//td[small="ReplicaSet"]//code[.="`+hotfixImage+`"]`),
 			chromedp.WaitVisible(`//td[code="`+firstImage+`"]//code[contains(., "rollback payments --to-revision=1")]`))
 	})
+	t.Run("an empty list says so, until an Application is created", func(t *testing.T) {
+		tab := newTab(t, browser)
+		do(t, tab, chromedp.Navigate(w.ui(t, "--namespace=default")),
+			chromedp.WaitVisible(`//p[contains(., "No Applications")][contains(., "--all-namespaces")]`))
+		const first = "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: first}, spec: {image: web}}"
+		if err := w.ApplyYAML(t.Context(), "user", "default", first); err != nil {
+			t.Fatal(err)
+		}
+		do(t, tab, chromedp.WaitVisible(`//body[not(.//p[@id="empty"])]//a[.="first"]`))
+	})
 	t.Run("the Tab key reaches every control", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
 	t.Run("the page updates without a reload and keeps its filter", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })

@@ -96,9 +96,10 @@ func (w *world) command(t *testing.T, args ...string) *exec.Cmd {
 }
 
 // ui starts the live page, and returns its address.
-func (w *world) ui(t *testing.T) string {
+func (w *world) ui(t *testing.T, flags ...string) string {
 	t.Helper()
 	command := w.command(t, "ui")
+	command.Args = append(command.Args, flags...)
 	output, err := command.StdoutPipe()
 	if err == nil {
 		err = command.Start()

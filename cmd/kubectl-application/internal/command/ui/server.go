@@ -163,6 +163,12 @@ func (s *server) list(ctx context.Context, kinds *state.Kinds) (page.Page, error
 		p.Title += " in " + s.client.Namespace
 	}
 	p.List, err = list.Reports()
+	if err == nil && len(p.List) == 0 {
+		p.EmptyList = "No Applications were found."
+		if !s.scope.AllNamespaces {
+			p.EmptyList += " To see other namespaces, run the command again with --namespace or --all-namespaces."
+		}
+	}
 	return p, err
 }
 

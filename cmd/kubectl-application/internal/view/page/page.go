@@ -29,6 +29,8 @@ type Page struct {
 	Up string
 	// List holds one report for each row of the list of Applications.
 	List []*status.Report
+	// EmptyList is the text that stands in for a list without Applications.
+	EmptyList string
 	// Applications holds the known Applications that the objects belong to. They are shown above the objects.
 	Applications []Application
 	Objects      []Object
