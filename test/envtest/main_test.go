@@ -3,8 +3,12 @@ package envtest
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"log"
+	"os"
+	"os/signal"
+	"syscall"
 	"testing"
 	"time"
 
@@ -30,26 +34,38 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	flag.Parse()
+	if testing.Short() {
+		log.Print("skipping all tests, because they need an API server")
+		return
+	}
 	if err := run(m); err != nil {
 		log.Fatal(err)
 	}
 }
 
 func run(m *testing.M) (err error) {
+	// Ctrl-C does not reach envtest's processes, so this process must live on to stop them.
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+
 	logf.SetLogger(logr.Discard()) // without a logger, controller-runtime prints a stack trace after 30 seconds
 	env := &envtest.Environment{
+		BinaryAssetsDirectory:    providedAssets(),
 		CRDInstallOptions:        envtest.CRDInstallOptions{Paths: []string{"testdata"}, MaxTime: timeout},
 		ErrorIfCRDPathMissing:    true,
 		UseExistingCluster:       new(false),
 		ControlPlaneStartTimeout: timeout,
 		ControlPlaneStopTimeout:  timeout,
 	}
+	// With this flag, the API server stops without waiting a minute for the watches of an interrupted test.
+	env.ControlPlane.GetAPIServer().Configure().Set("shutdown-send-retry-after", "true")
 	config, err = env.Start()
 	if config != nil {
 		defer func() { err = errors.Join(err, env.Stop()) }()
 	}
 	if err != nil {
-		return fmt.Errorf("starting the control plane from KUBEBUILDER_ASSETS: %w", err)
+		return fmt.Errorf("starting the control plane (run `make test` once, or set KUBEBUILDER_ASSETS): %w", err)
 	}
 	if admin, err = client.New(config, client.Options{}); err != nil {
 		return err
@@ -57,8 +73,28 @@ func run(m *testing.M) (err error) {
 	if err := waitForSchemas(); err != nil {
 		return err
 	}
-	m.Run() // the test binary exits with this result
-	return nil
+	return runUntilInterrupted(ctx, m)
+}
+
+// providedAssets returns the control plane that make has built or downloaded. envtest prefers KUBEBUILDER_ASSETS to it.
+func providedAssets() string {
+	built := "../../bin/controlplane"
+	if _, err := os.Stat(built + "/kube-apiserver"); err == nil {
+		return built
+	}
+	return built + "-download"
+}
+
+// runUntilInterrupted runs the tests. The test binary exits with their result.
+func runUntilInterrupted(ctx context.Context, m *testing.M) error {
+	ended := make(chan int, 1)
+	go func() { ended <- m.Run() }()
+	select {
+	case <-ended:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
 }
 
 // waitForSchemas sets serverTypes. The API server publishes the schema of a CRD shortly after it starts to serve the resource.

@@ -1,18 +1,32 @@
 // Package application tests the operator's use of Server-Side Apply on a real API server. This file needs no other test
-// code, so it can be copied whole. KUBEBUILDER_ASSETS must name a directory with etcd and kube-apiserver.
+// code, so it can be copied whole. In another module, set the constant checkout and the shell variable CHECKOUT to the
+// path of the operator's repository, and run:
+//
+//	go mod edit -require=mycompany.io/application-operator@v0.0.0 -replace=mycompany.io/application-operator="$CHECKOUT"
+//	go mod tidy
+//
+// The tests use the etcd and kube-apiserver in KUBEBUILDER_ASSETS, or else those that `make test` has put into the checkout.
 package application
 
 import (
 	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"log"
 	"net/http"
+	"os"
+	"os/signal"
 	"slices"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
 	"github.com/go-logr/logr"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -31,123 +45,240 @@ import (
 	"mycompany.io/application-operator/controllers"
 )
 
-func TestOperatorSharesItsDeploymentWithOtherManagers(t *testing.T) {
-	ctx, writes := t.Context(), &atomic.Int64{}
-	c := startOperator(t, writes)
-	app := &v1alpha1.Application{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
-		Spec:       v1alpha1.ApplicationSpec{Image: "web:1", Replicas: new(int32(2))},
-	}
-	deployment := &appsv1.Deployment{}
-	patch := func(manager string, object client.Object, body string) {
-		t.Helper()
-		check(t, c.Patch(ctx, object, client.RawPatch(types.MergePatchType, []byte(body)), client.FieldOwner(manager)))
-	}
-	// envtest starts no pods, so the Application never becomes Ready. Synced says whether the spec was applied.
-	waitForSynced := func(reason string) {
-		t.Helper()
-		eventually(t, "Synced has the reason "+reason, func() bool {
-			check(t, c.Get(ctx, client.ObjectKeyFromObject(app), app))
-			synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
-			return synced != nil && synced.ObservedGeneration == app.Generation && synced.Reason == reason
-		})
-		check(t, c.Get(ctx, client.ObjectKeyFromObject(app), deployment))
-	}
-	image := func() string { return deployment.Spec.Template.Spec.Containers[0].Image }
+// checkout is the path of the operator's repository, which has the CRD. Adjust it in a copy of this file.
+const checkout = "../../.."
 
-	t.Log("The operator owns only its own fields, and none of the API server's defaults.")
-	check(t, c.Create(ctx, app))
-	waitForSynced(v1alpha1.ReasonSynced)
-	owned, err := appsv1ac.ExtractDeployment(deployment, "application-operator")
+func TestOperatorOwnsOnlyItsOwnFields(t *testing.T) {
+	f := newFixture(t)
+	owned, err := appsv1ac.ExtractDeployment(f.deployment, "application-operator")
 	check(t, err)
 	container := owned.Spec.Template.Spec.Containers[0]
-	if owned.Spec.Replicas == nil || container.Image == nil || owned.Spec.Strategy != nil || container.ImagePullPolicy != nil {
-		t.Fatalf("want the replicas and the image to be owned, but neither the strategy nor the pull policy: %v", deployment.ManagedFields)
+	if owned.Spec.Replicas == nil || container.Image == nil {
+		t.Errorf("the operator does not own the replicas and the image: %v", f.deployment.ManagedFields)
 	}
+	if owned.Spec.Strategy != nil || container.ImagePullPolicy != nil {
+		t.Errorf("the operator owns a default of the API server: %v", f.deployment.ManagedFields)
+	}
+}
 
-	t.Log("The status has its own manager.")
-	if !slices.ContainsFunc(app.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+func TestOperatorKeepsTheFieldsOfOtherManagers(t *testing.T) {
+	f := newFixture(t)
+	f.patch("backup-tool", f.deployment, `{"metadata": {"annotations": {"backup": "daily"}}}`)
+	f.patch("user", f.app, `{"spec": {"image": "web:2"}}`)
+	f.waitForSynced(v1alpha1.ReasonSynced)
+	f.wantDeployment(2, "web:2")
+	if f.deployment.Annotations["backup"] != "daily" {
+		t.Errorf("got the annotations %v", f.deployment.Annotations)
+	}
+}
+
+func TestOperatorAppliesTheStatusUnderItsOwnManager(t *testing.T) {
+	f := newFixture(t)
+	if !slices.ContainsFunc(f.app.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == "application-operator-status" && entry.Subresource == "status" && entry.Operation == "Apply"
 	}) {
-		t.Fatalf("application-operator-status has not applied the status: %v", app.ManagedFields)
+		t.Errorf("application-operator-status has not applied the status: %v", f.app.ManagedFields)
 	}
+}
 
-	t.Log("A reconcile without a change sends no write.")
-	before := writes.Load()
+func TestOperatorSendsNoWriteIfNothingHasChanged(t *testing.T) {
+	f := newFixture(t)
+	before := f.writes.Load()
 	for _, value := range []string{"1", "2"} { // the first reconcile that ends may have begun earlier
 		count := reconciles(t)
-		patch("user", app, `{"metadata": {"annotations": {"wake-up": "`+value+`"}}}`)
+		f.patch("user", f.app, `{"metadata": {"annotations": {"wake-up": "`+value+`"}}}`)
 		eventually(t, "a reconcile has ended", func() bool { return reconciles(t) > count })
 	}
-	if after := writes.Load(); before == 0 || after != before {
-		t.Fatalf("the operator had sent %d writes, and now has sent %d", before, after)
-	}
-
-	t.Log("Another manager's field survives the next apply.")
-	patch("backup-tool", deployment, `{"metadata": {"annotations": {"backup": "daily"}}}`)
-	patch("user", app, `{"spec": {"image": "web:2"}}`)
-	waitForSynced(v1alpha1.ReasonSynced)
-	if image() != "web:2" || deployment.Annotations["backup"] != "daily" {
-		t.Fatalf("got the image %s and the annotations %v", image(), deployment.Annotations)
-	}
-
-	t.Log("Another manager's replicas cause a reported conflict, and stay.")
-	patch("autoscaler", deployment, `{"spec": {"replicas": 5}}`)
-	patch("user", app, `{"spec": {"image": "web:3"}}`)
-	waitForSynced(v1alpha1.ReasonFieldConflict)
-	if conflicts := app.Status.Conflicts; len(conflicts) != 1 || conflicts[0].Field != ".spec.replicas" || conflicts[0].Manager != "autoscaler" {
-		t.Fatalf("got the conflicts %v", conflicts)
-	}
-	if *deployment.Spec.Replicas != 5 || image() != "web:2" {
-		t.Fatalf("the Deployment was updated to %d replicas of %s", *deployment.Spec.Replicas, image())
-	}
-
-	t.Log("Once the spec leaves the replicas to the other manager, the release goes out.")
-	patch("user", app, `{"spec": {"replicas": null}}`)
-	waitForSynced(v1alpha1.ReasonSynced)
-	if *deployment.Spec.Replicas != 5 || image() != "web:3" {
-		t.Fatalf("got %d replicas of %s", *deployment.Spec.Replicas, image())
+	if after := f.writes.Load(); before == 0 || after != before {
+		t.Errorf("the operator had sent %d writes, and now has sent %d", before, after)
 	}
 }
 
-// startOperator starts an API server and the operator, whose writes it counts. It returns a client without a cache.
-func startOperator(t *testing.T, writes *atomic.Int64) client.Client {
+func TestOperatorShowsAConflictAndNeverForces(t *testing.T) {
+	f := newFixture(t)
+	f.patch("autoscaler", f.deployment, `{"spec": {"replicas": 5}}`)
+	f.patch("user", f.app, `{"spec": {"image": "web:2"}}`)
+	f.waitForSynced(v1alpha1.ReasonFieldConflict)
+	conflicts := f.app.Status.Conflicts
+	if len(conflicts) != 1 || conflicts[0].Field != ".spec.replicas" || conflicts[0].Manager != "autoscaler" {
+		t.Errorf("got the conflicts %v", conflicts)
+	}
+	f.wantDeployment(5, "web:1")
+
+	// Once the spec leaves the replicas to the other manager, the release goes out.
+	f.patch("user", f.app, `{"spec": {"replicas": null}}`)
+	f.waitForSynced(v1alpha1.ReasonSynced)
+	f.wantDeployment(5, "web:2")
+}
+
+// fixture is an Application and its Deployment, in a namespace of their own.
+type fixture struct {
+	t          *testing.T
+	namespace  string
+	app        *v1alpha1.Application
+	deployment *appsv1.Deployment
+	// writes counts the operator's writes in the namespace.
+	writes atomic.Int64
+}
+
+var (
+	// admin is a client without a cache.
+	admin client.Client
+	// current is the fixture of the running test. The tests must not run in parallel, because they also share the count of reconciles.
+	current atomic.Pointer[fixture]
+)
+
+// newFixture creates an Application with two replicas of web:1, and waits until the operator has applied it.
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
+	check(t, admin.Create(t.Context(), namespace))
+	f := &fixture{t: t, namespace: namespace.Name, deployment: &appsv1.Deployment{}}
+	current.Store(f)
+
+	f.app = &v1alpha1.Application{
+		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "web"},
+		Spec:       v1alpha1.ApplicationSpec{Image: "web:1", Replicas: new(int32(2))},
+	}
+	check(t, admin.Create(t.Context(), f.app))
+	t.Cleanup(func() { check(t, admin.Delete(context.WithoutCancel(t.Context()), f.app)) })
+	f.waitForSynced(v1alpha1.ReasonSynced)
+	return f
+}
+
+func (f *fixture) patch(manager string, object client.Object, body string) {
+	f.t.Helper()
+	check(f.t, admin.Patch(f.t.Context(), object, client.RawPatch(types.MergePatchType, []byte(body)), client.FieldOwner(manager)))
+}
+
+// waitForSynced waits for the condition that says whether the spec was applied, and reads both objects. envtest starts no
+// pods, so the Application never becomes Ready.
+func (f *fixture) waitForSynced(reason string) {
+	f.t.Helper()
+	key := client.ObjectKeyFromObject(f.app)
+	eventually(f.t, "Synced has the reason "+reason, func() bool {
+		check(f.t, admin.Get(f.t.Context(), key, f.app))
+		synced := meta.FindStatusCondition(f.app.Status.Conditions, v1alpha1.ConditionSynced)
+		return synced != nil && synced.ObservedGeneration == f.app.Generation && synced.Reason == reason
+	})
+	check(f.t, admin.Get(f.t.Context(), key, f.deployment))
+}
+
+func (f *fixture) wantDeployment(replicas int32, image string) {
+	f.t.Helper()
+	spec := f.deployment.Spec
+	if got := spec.Template.Spec.Containers[0].Image; *spec.Replicas != replicas || got != image {
+		f.t.Fatalf("got %d replicas of %s, want %d of %s", *spec.Replicas, got, replicas, image)
+	}
+}
+
+func TestMain(m *testing.M) {
+	flag.Parse()
+	if testing.Short() {
+		log.Print("skipping all tests, because they need an API server")
+		return
+	}
+	if err := run(m); err != nil {
+		log.Fatal(err)
+	}
+}
+
+// run starts one API server and one operator for all tests, because a process can register the operator's metrics only once.
+func run(m *testing.M) (err error) {
+	// Ctrl-C does not reach envtest's processes, so this process must live on to stop them.
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+
 	ctrl.SetLogger(logr.Discard())
-	check(t, v1alpha1.AddToScheme(scheme.Scheme))
+	crds := checkout + "/deploy/crd"
+	if _, err := os.Stat(crds); err != nil {
+		return fmt.Errorf("set the constant checkout to the path of the operator's repository: %w", err)
+	}
 	env := &envtest.Environment{
-		CRDInstallOptions:  envtest.CRDInstallOptions{Paths: []string{"../../../deploy/crd"}, ErrorIfPathMissing: true, MaxTime: timeout},
-		UseExistingCluster: new(false), ControlPlaneStartTimeout: timeout, ControlPlaneStopTimeout: timeout,
+		BinaryAssetsDirectory:    providedAssets(),
+		CRDInstallOptions:        envtest.CRDInstallOptions{Paths: []string{crds}, MaxTime: timeout},
+		UseExistingCluster:       new(false),
+		ControlPlaneStartTimeout: timeout,
+		ControlPlaneStopTimeout:  timeout,
 	}
 	config, err := env.Start()
-	check(t, err)
-	t.Cleanup(func() { check(t, env.Stop()) })
+	if config != nil {
+		defer func() { err = errors.Join(err, env.Stop()) }()
+	}
+	if err != nil {
+		return fmt.Errorf("starting the control plane (run `make test` once, or set KUBEBUILDER_ASSETS): %w", err)
+	}
 
+	stopOperator, err := startOperator(ctx, config)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, stopOperator()) }()
+
+	admin, err = client.New(config, client.Options{})
+	if err != nil {
+		return err
+	}
+	return runUntilInterrupted(ctx, m)
+}
+
+// providedAssets returns the control plane that make has built or downloaded. envtest prefers KUBEBUILDER_ASSETS to it.
+func providedAssets() string {
+	built := checkout + "/bin/controlplane"
+	if _, err := os.Stat(built + "/kube-apiserver"); err == nil {
+		return built
+	}
+	return built + "-download"
+}
+
+// runUntilInterrupted runs the tests. The test binary exits with their result.
+func runUntilInterrupted(ctx context.Context, m *testing.M) error {
+	ended := make(chan int, 1)
+	go func() { ended <- m.Run() }()
+	select {
+	case <-ended:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+// startOperator runs the operator in the background, and counts its writes.
+func startOperator(ctx context.Context, config *rest.Config) (stop func() error, err error) {
+	if err := v1alpha1.AddToScheme(scheme.Scheme); err != nil {
+		return nil, err
+	}
 	counted := rest.CopyConfig(config)
-	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return writeCounter{next, writes} })
+	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return writeCounter{next} })
 	mgr, err := ctrl.NewManager(counted, ctrl.Options{
-		Cache: cache.Options{ByObject: controllers.CacheByObject()}, Client: controllers.ClientOptions(), Metrics: metricsserver.Options{BindAddress: "0"},
+		Cache:   cache.Options{ByObject: controllers.CacheByObject()},
+		Client:  controllers.ClientOptions(),
+		Metrics: metricsserver.Options{BindAddress: "0"},
 	})
-	check(t, err)
-	check(t, controllers.SetupWithManager(mgr, controllers.Options{}))
+	if err != nil {
+		return nil, err
+	}
+	if err := controllers.SetupWithManager(mgr, controllers.Options{}); err != nil {
+		return nil, err
+	}
+
+	ctx, cancel := context.WithCancel(ctx)
 	stopped := make(chan error)
-	go func() { stopped <- mgr.Start(t.Context()) }()
-	t.Cleanup(func() { check(t, <-stopped) })
-
-	c, err := client.New(config, client.Options{})
-	check(t, err)
-	return c
+	go func() { stopped <- mgr.Start(ctx) }()
+	return func() error {
+		cancel()
+		return <-stopped
+	}, nil
 }
 
-// writeCounter counts the requests that write. It leaves out Events, which are sent in the background after their reconcile.
-type writeCounter struct {
-	next   http.RoundTripper
-	writes *atomic.Int64
-}
+// writeCounter counts the writes in the namespace of the running test. It leaves out Events, which are sent in the background
+// after their reconcile.
+type writeCounter struct{ next http.RoundTripper }
 
 func (w writeCounter) RoundTrip(request *http.Request) (*http.Response, error) {
-	if request.Method != http.MethodGet && !strings.Contains(request.URL.Path, "/events") {
-		w.writes.Add(1)
+	isWrite := request.Method != http.MethodGet && !strings.Contains(request.URL.Path, "/events")
+	if f := current.Load(); f != nil && isWrite && strings.Contains(request.URL.Path, "/namespaces/"+f.namespace+"/") {
+		f.writes.Add(1)
 	}
 	return w.next.RoundTrip(request)
 }

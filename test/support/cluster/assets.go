@@ -10,14 +10,14 @@ import (
 )
 
 // binary returns the path of a component's binary. Each binary is looked up separately, because the standard envtest
-// assets include no controllers; those then come from bin/controlplane.
+// assets include no controllers; those then come from the source build, or else from the download.
 func binary(name string) (string, error) {
 	var folders []string
 	if assets := os.Getenv(EnvAssets); assets != "" {
 		folders = append(folders, assets)
 	}
 	if root, err := repositoryRoot(); err == nil {
-		folders = append(folders, filepath.Join(root, "bin", "controlplane"))
+		folders = append(folders, filepath.Join(root, "bin", "controlplane"), filepath.Join(root, "bin", "controlplane-download"))
 	}
 	for _, folder := range folders {
 		path, err := filepath.Abs(filepath.Join(folder, name))
@@ -29,10 +29,23 @@ func binary(name string) (string, error) {
 		}
 	}
 	if len(folders) == 0 {
-		return "", fmt.Errorf("no %s: set %s, or run from inside the repository after `make controlplane`", name, EnvAssets)
+		return "", fmt.Errorf("no %s: set %s, or run from inside the repository after `make test`", name, EnvAssets)
 	}
-	return "", fmt.Errorf("no %s in %s: run `make controlplane`, or set %s to a folder that holds it",
+	return "", fmt.Errorf("no %s in %s: run `make test` once, which provides it, or set %s to a folder that holds it",
 		name, strings.Join(folders, " or "), EnvAssets)
+}
+
+// CheckBinaries returns an error that names the remedy if a cluster with controllers would lack one of its binaries.
+func CheckBinaries() error {
+	if UsesExisting() {
+		return nil
+	}
+	for _, name := range []string{"etcd", apiServerName, "kube-controller-manager", "kube-scheduler", "kwok"} {
+		if _, err := binary(name); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // KubectlPath returns the path of the kubectl that belongs to the control plane binaries. For use with an existing

@@ -17,28 +17,36 @@ func TestStartExplainsHowToBuildMissingBinaries(t *testing.T) {
 
 	t.Setenv(EnvAssets, assets)
 	_, err := Start(t.Context(), Options{})
-	g.Expect(err).To(MatchError(And(ContainSubstring("no etcd in "+assets), ContainSubstring("make controlplane"))))
+	g.Expect(err).To(MatchError(And(ContainSubstring("no etcd in "+assets), ContainSubstring("make test"))))
 
 	t.Setenv(EnvAssets, "")
 	_, err = Start(t.Context(), Options{})
-	g.Expect(err).To(MatchError(And(ContainSubstring(EnvAssets), ContainSubstring("make controlplane"))))
+	g.Expect(err).To(MatchError(And(ContainSubstring(EnvAssets), ContainSubstring("make test"))))
 }
 
-func TestBinaryPrefersAssetsAndFallsBackToTheRepository(t *testing.T) {
+func TestEachBinaryComesFromTheAssetsThenTheSourceBuildThenTheDownload(t *testing.T) {
 	g := NewWithT(t)
-	assets := t.TempDir()
-	own := filepath.Join(assets, "etcd")
-	g.Expect(os.WriteFile(own, nil, 0o755)).To(Succeed())
-	t.Setenv(EnvAssets, assets)
+	t.Chdir(t.TempDir())
+	for _, path := range []string{
+		"test/tools/dev/controlplane/go.mod", "assets/etcd", "bin/controlplane/etcd", "bin/controlplane/kwok",
+		"bin/controlplane-download/kwok", "bin/controlplane-download/kubectl",
+	} {
+		g.Expect(os.MkdirAll(filepath.Dir(path), 0o755)).To(Succeed())
+		g.Expect(os.WriteFile(path, nil, 0o755)).To(Succeed())
+	}
+	t.Setenv(EnvAssets, "assets")
 
-	g.Expect(binary("etcd")).To(Equal(own))
-	g.Expect(binary("kwok")).To(HaveSuffix("bin/controlplane/kwok"), "the standard envtest assets do not include kwok")
+	g.Expect(binary("etcd")).To(HaveSuffix("assets/etcd"))
+	g.Expect(binary("kwok")).To(HaveSuffix("bin/controlplane/kwok"))
+	g.Expect(binary("kubectl")).To(HaveSuffix("bin/controlplane-download/kubectl"))
+	g.Expect(CheckBinaries()).To(MatchError(ContainSubstring("no kube-apiserver")))
 }
 
 func TestControlPlaneBinaryRejectsAnUnknownComponentName(t *testing.T) {
+	requireControlPlane(t)
 	g := NewWithT(t)
 	t.Setenv(EnvAssets, "")
-	server, err := binary("kube-apiserver")
+	server, err := binary("etcd") // the download also has this multi-call binary
 	g.Expect(err).NotTo(HaveOccurred())
 	link := filepath.Join(t.TempDir(), "kubelet")
 	g.Expect(os.Symlink(server, link)).To(Succeed())
@@ -47,5 +55,5 @@ func TestControlPlaneBinaryRejectsAnUnknownComponentName(t *testing.T) {
 	exit, ok := errors.AsType[*exec.ExitError](err)
 	g.Expect(ok).To(BeTrue(), "%v", err)
 	g.Expect(exit.ExitCode()).To(Equal(2))
-	g.Expect(string(out)).To(And(ContainSubstring(`"kubelet" is not the name of a control plane component`), ContainSubstring("kube-apiserver")))
+	g.Expect(string(out)).To(And(ContainSubstring(`"kubelet" is not the name of a control plane component`), ContainSubstring("etcd")))
 }

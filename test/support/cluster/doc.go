@@ -5,6 +5,6 @@
 // A cluster never outlives the process that started it, even if that process is killed. Any number of clusters can run
 // side by side.
 //
-// The binaries come from $KUBEBUILDER_ASSETS, or else from bin/controlplane, where `make controlplane` builds them.
+// The binaries come from $KUBEBUILDER_ASSETS, or else from bin/controlplane or bin/controlplane-download, which make fills.
 // With USE_EXISTING_CLUSTER=true, no process is started and the cluster of the current kubeconfig is used instead.
 package cluster

@@ -23,6 +23,7 @@ import (
 // two clusters. One reuses the directory of an earlier cluster. The other has controllers and a temporary directory,
 // and its etcd is killed at the end.
 func TestClusters(t *testing.T) {
+	requireControlPlane(t)
 	kept, temporary := sideBySide(t)
 	t.Run("APIServer", func(t *testing.T) { testAPIServer(t, kept) })
 	t.Run("Controllers", func(t *testing.T) { testControllers(t, temporary) })
@@ -103,6 +104,7 @@ func TestClusterStopsWhenItsParentProcessExits(t *testing.T) {
 }
 
 func TestFailedStartLeavesNoFiles(t *testing.T) {
+	requireControlPlane(t)
 	for name, tc := range map[string]struct {
 		options Options
 		timeout time.Duration

@@ -112,3 +112,14 @@ func startOwner(t *testing.T, mode string) (owner *exec.Cmd, dir string, ids []i
 	}
 	return owner, fields[0], ids
 }
+
+// requireControlPlane skips a test under -short, and fails it if a binary of the control plane is missing.
+func requireControlPlane(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("needs a control plane")
+	}
+	if err := CheckBinaries(); err != nil {
+		t.Fatal(err)
+	}
+}
