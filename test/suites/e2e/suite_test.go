@@ -27,7 +27,7 @@ var (
 	begin cluster.Mark
 )
 
-func TestEndToEnd(t *testing.T) { suite.Run(t, "End to end") }
+func TestEndToEnd(t *testing.T) { suite.RunWithCore(t, "End to end") }
 
 var _ = BeforeSuite(func(ctx context.Context) {
 	SetDefaultEventuallyPollingInterval(pollingInterval)

@@ -34,7 +34,7 @@ const maxBackoff = 3 * time.Second
 
 var operatorFlags = []string{"--max-backoff=" + maxBackoff.String()}
 
-func TestIntegration(t *testing.T) { suite.Run(t, "Integration") }
+func TestIntegration(t *testing.T) { suite.RunWithCore(t, "Integration") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	SetDefaultConsistentlyDuration(1500 * time.Millisecond)

@@ -31,7 +31,7 @@ var (
 // in the first process. The controllers start only then, so that they do not roll out the Deployments of the other specs.
 const withControllers = Serial
 
-func TestPlugin(t *testing.T) { suite.Run(t, "Plugin") }
+func TestPlugin(t *testing.T) { suite.RunWithCore(t, "Plugin") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	var err error

@@ -74,7 +74,9 @@ func build(ctx context.Context, root, name, command string, env []string, flags 
 	if last, err := os.ReadFile(builtIn); err == nil && run != "" && string(last) == run {
 		return binary, nil
 	}
-	build := exec.CommandContext(ctx, "go", append(append([]string{"build"}, flags...), "-o", binary, "./cmd/"+command)...)
+	// Like make, leave out debug information, so that a plain `go test` finds the packages in the build cache.
+	args := slices.Concat([]string{"build", "-gcflags=all=-dwarf=false"}, flags, []string{"-o", binary, "./cmd/" + command})
+	build := exec.CommandContext(ctx, "go", args...)
 	build.Dir, build.Env = root, append(os.Environ(), env...)
 	if output, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building %s: %w\n%s", command, err, output)

@@ -3,6 +3,7 @@
 package suite
 
 import (
+	"flag"
 	"fmt"
 	"testing"
 	"time"
@@ -11,14 +12,47 @@ import (
 	. "github.com/onsi/gomega"    //nolint:staticcheck // Reads like the suites that use it.
 	"github.com/onsi/gomega/format"
 
+	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
 )
 
 // PollingInterval is the default polling interval of Eventually.
 const PollingInterval = 50 * time.Millisecond
 
+// RunWithCore is like Run, for a suite that has Core specs. Under a plain `go test`, it runs only those.
+func RunWithCore(t *testing.T, description string) {
+	if isPlainGoTest(t) {
+		t.Log("running only the core specs; `make test-stories` runs all")
+		if err := flag.Set("ginkgo.label-filter", Core[0]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	Run(t, description)
+}
+
+// isPlainGoTest reports whether all specs are selected, although the timeout is at most Go's default. A whole suite can take longer.
+func isPlainGoTest(t *testing.T) bool {
+	const defaultTimeout = 10 * time.Minute
+	deadline, isLimited := t.Deadline()
+	if !isLimited || time.Until(deadline) > defaultTimeout {
+		return false
+	}
+	config, _ := GinkgoConfiguration()
+	return len(config.FocusStrings) == 0 && len(config.FocusFiles) == 0 && config.LabelFilter == ""
+}
+
 // Run runs the specs of the calling package. A suite can override the defaults for Eventually in its BeforeSuite.
 func Run(t *testing.T, description string) {
+	if testing.Short() {
+		t.Skip("needs a control plane")
+	}
+	if err := cluster.CheckBinaries(); err != nil {
+		t.Fatal(err)
+	}
+	if isPlainGoTest(t) {
+		t.Skip("this suite can exceed Go's default timeout: run `make test-stories`, or select specs with -ginkgo.focus")
+	}
+
 	RegisterFailHandler(Fail)
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(harness.Timeout)

@@ -85,11 +85,11 @@ func exports(kubeconfig string) string {
 	lines := "export KUBECONFIG=" + shellQuote(kubeconfig)
 	if _, err := exec.LookPath("kubectl"); err != nil {
 		if path, err := cluster.KubectlPath(); err == nil {
-			lines += "\nalias kubectl=" + shellQuote(path)
+			lines += "\nexport PATH=" + shellQuote(filepath.Dir(path)) + `:"$PATH"`
 		}
 	}
 	if folder, err := filepath.Abs(filepath.Dir(plugin)); err == nil && isFile(plugin) {
-		lines += "\nexport PATH=" + shellQuote(folder) + ":$PATH"
+		lines += "\nexport PATH=" + shellQuote(folder) + `:"$PATH"`
 	}
 	return lines
 }

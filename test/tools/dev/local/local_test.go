@@ -47,6 +47,7 @@ func newState(t *testing.T) *state {
 }
 
 func TestUpCommandStartsOneClusterAndDownCommandStopsIt(t *testing.T) {
+	requireControlPlane(t)
 	g := NewWithT(t)
 	s := newState(t)
 	var out bytes.Buffer
@@ -122,6 +123,7 @@ func testRunInBackground(t *testing.T, s *state) {
 }
 
 func TestInterruptedUpCommandLeavesNoCluster(t *testing.T) {
+	requireControlPlane(t)
 	g := NewWithT(t)
 	s := newState(t)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -138,6 +140,7 @@ func TestInterruptedUpCommandLeavesNoCluster(t *testing.T) {
 }
 
 func TestFailedUpCommandReportsTheCause(t *testing.T) {
+	requireControlPlane(t)
 	g := NewWithT(t)
 	s := newState(t)
 	assets := t.TempDir()
@@ -147,6 +150,7 @@ func TestFailedUpCommandReportsTheCause(t *testing.T) {
 }
 
 func TestRunCommandStartsAndStopsOperatorAndCluster(t *testing.T) {
+	requireControlPlane(t)
 	t.Run("stops the operator gracefully and then the cluster when interrupted", func(t *testing.T) {
 		g := NewWithT(t)
 		s := newState(t)
@@ -166,6 +170,7 @@ func TestRunCommandStartsAndStopsOperatorAndCluster(t *testing.T) {
 }
 
 func TestDemoFailsIfTheOperatorExits(t *testing.T) {
+	requireControlPlane(t)
 	g := NewWithT(t)
 	g.Expect(demo(t.Context(), t.Output(), fakeOperator(t, "echo sorry; exit 4"))).
 		To(MatchError(And(ContainSubstring("the operator exited unexpectedly"), ContainSubstring("sorry"))))
@@ -236,4 +241,26 @@ func (o *output) String() string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.text.String()
+}
+
+// requireControlPlane skips a test under -short, and fails it if a binary of the control plane is missing.
+func requireControlPlane(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("needs a control plane")
+	}
+	if err := cluster.CheckBinaries(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestExportedPathHasKubectlIfTheUserHasNone(t *testing.T) {
+	g := NewWithT(t)
+	assets := t.TempDir()
+	g.Expect(os.WriteFile(filepath.Join(assets, "kubectl"), []byte("#!/bin/sh\necho $KUBECONFIG"), 0o755)).To(Succeed())
+	t.Setenv(cluster.EnvAssets, assets)
+	t.Setenv("PATH", t.TempDir())
+	lines := exports("config")
+	g.Expect(lines).NotTo(ContainSubstring("alias"))
+	g.Expect(exec.CommandContext(t.Context(), "/bin/sh", "-c", lines+"\nkubectl").Output()).To(BeEquivalentTo("config\n"))
 }

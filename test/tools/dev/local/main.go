@@ -9,13 +9,16 @@ import (
 	"os/signal"
 	"syscall"
 
+	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
 // controllers enables the controllers and fake nodes. Tests disable it, because they need no rollouts.
 var controllers = true
 
 func main() {
+	log.SetLogger(logr.Discard()) // without a logger, controller-runtime prints a stack trace after 30 seconds
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	// Restore the default signal handling, so that a second signal exits immediately if the shutdown hangs.
 	context.AfterFunc(ctx, stop)

@@ -35,6 +35,9 @@ func instructions(t *testing.T) []string {
 
 // TestDockerfileBuilds emulates the image build: it performs the COPY instructions and then runs the build command.
 func TestDockerfileBuilds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles the operator")
+	}
 	if runtime.GOOS != "linux" {
 		t.Skip("the test runs a Linux binary")
 	}
