@@ -21,7 +21,7 @@ jobs:
         go-version: 1.26.x # go.mod names the oldest patch that works
         check-latest: true
         cache-dependency-path: "**/go.sum"
-    - uses: mamba-org/setup-micromamba@v2 # `make test` then covers the oldest supported Kubernetes
+    - uses: mamba-org/setup-micromamba@v3 # `make test` then covers the oldest supported Kubernetes
       with:
         init-shell: none
     - run: .ci/run

@@ -44,3 +44,17 @@ jobs:
     - run: make $ARGUMENTS TEST_TIMEOUT=5h SUITE_FLAGS=--timeout=5h
       env:
         ARGUMENTS: ${{ matrix.arguments }}
+  newest-go:
+    name: make test with the newest stable Go
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - uses: actions/setup-go@v6
+      with:
+        go-version: stable
+        check-latest: true
+        cache-dependency-path: "**/go.sum"
+    - run: make demo test
