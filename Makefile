@@ -1,7 +1,7 @@
 # The everyday targets. `make help` also lists those of the included files, and test/README.md explains the tests.
 #
-# You need Go, make and a POSIX shell. All other tools are built from pinned Go modules into bin/tools. If micromamba is
-# installed, Kubernetes is downloaded instead.
+# You need Go, make and a POSIX shell. All other tools are built from pinned Go modules into bin/tools. If micromamba,
+# mamba or conda is installed, Kubernetes is downloaded instead.
 
 include test/tools/settings.mk
 include test/tools/tools.mk
@@ -44,14 +44,15 @@ deploy: $(TOOLS)/image ## Push the image as IMAGE for PLATFORMS, install OVERLAY
 
 .PHONY: clean
 clean: ## Remove all build output; stop a running cluster first
-	rm -rf $(BIN)
+	rm -rf bin
 	find test -type f -name '*.test' -exec rm -f {} +
 
 ##@ Test
 
 .PHONY: test
-test: assets $(TOOLS)/ginkgo test-build-core ## Run the core tests: short unit tests, test/envtest, the example, and the suites' specs with the label core
-	@$(MAKE) --jobs=5 --keep-going $(chosen-assets) $(core-stories) core-unit core-envtest
+test: assets ## Run the core tests: short unit tests, test/envtest, the example, and the suites' specs with the label core
+	@$(GO) build -o $(TOOLS)/parts ./test/tools/dev/parts && \
+		exec $(TOOLS)/parts --make='$(MAKE)' --jobs=5 --first=test-build-core $(chosen-assets) $(core-stories) core-unit core-envtest
 	@echo '$(left-out)'
 
 .PHONY: test-slow

@@ -1,5 +1,9 @@
 # Settings that all make files share. Variables that are set with ?= can be overridden.
 
+ifneq ($(words $(CURDIR)/),1)
+$(error make cannot handle the space in "$(CURDIR)", so move the checkout to a path without one)
+endif
+
 SHELL = /bin/sh
 .DELETE_ON_ERROR:
 MAKEFLAGS += --no-print-directory
@@ -24,6 +28,16 @@ export GOFLAGS := $(strip $(filter-out -trimpath $(NO_DWARF),$(shell $(GO) env G
 # start keeps Go's default.
 assets build controlplane deploy generate image-archive lint vet verify: export GOGC ?= 400
 $(TOOLS)/%: export GOGC ?= 400
+
+# Many developers export the folder of setup-envtest, which has no controllers. run, demo and test need them, and ignore it.
+ifeq ($(origin KUBEBUILDER_ASSETS),environment)
+ifneq ($(filter run demo test,$(MAKECMDGOALS)),)
+lacks-controllers := $(shell [ -e "$$KUBEBUILDER_ASSETS/kube-apiserver" ] && [ ! -e "$$KUBEBUILDER_ASSETS/kube-controller-manager" ] && echo yes)
+endif
+endif
+ifneq ($(lacks-controllers),)
+KUBEBUILDER_ASSETS :=
+endif
 
 # The tests find the control plane's binaries as envtest does. If KUBEBUILDER_ASSETS is set, make provides none.
 # A target that needs the source build depends on $(ASSETS). One that can also use the download depends on `assets`

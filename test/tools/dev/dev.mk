@@ -15,6 +15,7 @@ endif
 .PHONY: assets
 assets:
 ifdef ASSETS
+	$(if $(lacks-controllers),@echo 'control plane: ignoring KUBEBUILDER_ASSETS because it has no kube-controller-manager')
 	@folder=$$($(GO) -C test/tools/dev/controlplane run ./build --choose $(if $(filter 1,$(PREFER_DOWNLOAD)),--prefer-download)) && \
 		echo "$$folder" >$(BIN)/assets.txt && $(call print-version,$$folder)
 else ifeq ($(MAKELEVEL),0)

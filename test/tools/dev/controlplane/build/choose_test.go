@@ -8,10 +8,10 @@ import (
 	"testing"
 )
 
-// installs imitates `micromamba create --yes --quiet --prefix DIR`, which also refuses a directory that exists.
-const installs = `mkdir "$5" "$5/bin" || exit
+// installs imitates `micromamba create --yes --prefix DIR`, which also refuses a directory that exists.
+const installs = `mkdir "$4" "$4/bin" || exit
 for name in kube-apiserver kube-controller-manager kube-scheduler kubectl; do
-	echo '#!/bin/sh' >"$5/bin/$name" && chmod +x "$5/bin/$name"
+	echo '#!/bin/sh' >"$4/bin/$name" && chmod +x "$4/bin/$name"
 done`
 
 // useMicromamba makes a shell script the only program on the PATH. An empty script means that there is no micromamba.
@@ -19,6 +19,8 @@ func useMicromamba(t *testing.T, script string) {
 	t.Helper()
 	bin := t.TempDir()
 	t.Setenv("PATH", bin)
+	t.Setenv("MAMBA_EXE", "")
+	t.Setenv("CONDA_EXE", "")
 	if script == "" {
 		return
 	}
@@ -48,7 +50,7 @@ func TestKubernetesIsDownloadedOnlyIfThatSavesABuildOrIsPreferred(t *testing.T) 
 		{name: "an up-to-date source build", micromamba: installs, built: "a"},
 		{name: "an up-to-date source build, and the download is preferred", micromamba: installs, built: "a", prefer: true, want: true},
 		{name: "micromamba fails", micromamba: "exit 1"},
-		{name: "the packages have no servers", micromamba: installs + "\n" + `rm "$5/bin/kube-scheduler"`},
+		{name: "the packages have no servers", micromamba: installs + "\n" + `rm "$4/bin/kube-scheduler"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			useMicromamba(t, c.micromamba)
@@ -85,8 +87,27 @@ func TestInterruptedDownloadStartsNoSourceBuildAndIsRepairedByTheNextRun(t *test
 		t.Fatalf("the next run chose %s, with the error %v", chosen, err)
 	}
 
-	useMicromamba(t, "exit 1")
+	useMicromamba(t, "")
 	if chosen, err := choose(t.Context(), source, downloaded, false); err != nil || chosen != downloaded.path {
 		t.Errorf("a complete download was not reused: chose %s, with the error %v", chosen, err)
+	}
+}
+
+func TestEachCondaPackageManagerCanDownloadKubernetes(t *testing.T) {
+	for name, variable := range map[string]string{"mamba": "", "conda": "", "renamed-mamba": "MAMBA_EXE", "renamed-conda": "CONDA_EXE"} {
+		t.Run(name, func(t *testing.T) {
+			useMicromamba(t, installs)
+			program := filepath.Join(os.Getenv("PATH"), name)
+			if err := os.Rename(filepath.Join(os.Getenv("PATH"), micromamba), program); err != nil {
+				t.Fatal(err)
+			}
+			if variable != "" {
+				t.Setenv(variable, program)
+			}
+			source, downloaded := emptyFolders(t)
+			if chosen, err := choose(t.Context(), source, downloaded, false); err != nil || chosen != downloaded.path {
+				t.Errorf("chose %s, with the error %v", chosen, err)
+			}
+		})
 	}
 }

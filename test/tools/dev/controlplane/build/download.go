@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,7 +13,7 @@ const (
 	micromamba = "micromamba"
 	// downloadedVersion belongs to the oldest supported minor version, so CI covers both ends of the supported range.
 	downloadedVersion = "1.34.3"
-	// prefixName is the subfolder that micromamba installs into.
+	// prefixName is the subfolder that the package manager installs into.
 	prefixName = "conda"
 )
 
@@ -32,16 +33,21 @@ func downloadAndBuild(ctx context.Context, module, folder string) ([]string, err
 
 // download installs conda-forge's Kubernetes below a folder, links its programs into the folder, and returns their names.
 func download(ctx context.Context, folder string) ([]string, error) {
+	installer, err := packageManager()
+	if err != nil {
+		return nil, err
+	}
 	fmt.Fprintf(os.Stderr, "control plane: downloading Kubernetes %s from conda-forge\n", downloadedVersion)
 	prefix := filepath.Join(folder, prefixName)
 	if err := os.RemoveAll(prefix); err != nil { // micromamba rejects the remains of an interrupted installation
 		return nil, err
 	}
-	install := exec.CommandContext(ctx, micromamba, "create", "--yes", "--quiet", "--prefix", prefix,
+	install := exec.CommandContext(ctx, installer, "create", "--yes", "--prefix", prefix,
 		"--override-channels", "--channel", "conda-forge", "kubernetes-server="+downloadedVersion, "kubernetes-client="+downloadedVersion)
-	install.Stdout, install.Stderr = os.Stderr, os.Stderr
-	if err := install.Run(); err != nil {
-		return nil, fmt.Errorf("download Kubernetes %s with micromamba: %w", downloadedVersion, err)
+	// With --quiet, micromamba would also hide the cause of a failure.
+	if output, err := install.CombinedOutput(); err != nil {
+		fmt.Fprintf(os.Stderr, "%s\n", output)
+		return nil, fmt.Errorf("download Kubernetes %s with %s: %w", downloadedVersion, filepath.Base(installer), err)
 	}
 
 	names := []string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", kubectlName}
@@ -54,4 +60,15 @@ func download(ctx context.Context, folder string) ([]string, error) {
 		}
 	}
 	return names, nil
+}
+
+// packageManager returns the path of a program that installs conda packages. Their shell integrations define a function
+// in place of the command, and name the program in a variable.
+func packageManager() (string, error) {
+	for _, name := range []string{micromamba, os.Getenv("MAMBA_EXE"), "mamba", "conda", os.Getenv("CONDA_EXE")} {
+		if path, err := exec.LookPath(name); err == nil {
+			return path, nil
+		}
+	}
+	return "", errors.New("the download needs micromamba, mamba or conda")
 }

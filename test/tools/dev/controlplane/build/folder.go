@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 )
 
@@ -48,10 +47,9 @@ func (f folder) ensure(ctx context.Context) error {
 }
 
 // choose returns the path of the first of these, and fills it if necessary: the source build if it is up to date and the
-// download is not preferred, the download if micromamba is installed and succeeds, and the source build.
+// download is not preferred, the download if it is complete or succeeds, and the source build.
 func choose(ctx context.Context, source, downloaded folder, preferDownload bool) (string, error) {
-	_, err := exec.LookPath(micromamba)
-	if err == nil && (preferDownload || !upToDate(source.path, source.inputs)) {
+	if preferDownload || !upToDate(source.path, source.inputs) {
 		err := downloaded.ensure(ctx)
 		if err == nil || ctx.Err() != nil {
 			return downloaded.path, err

@@ -1,0 +1,62 @@
+package verify
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// readSettings runs a make target that prints the control plane's folder, in a directory with the given name.
+func readSettings(t *testing.T, directory, target, assets string) (string, error) {
+	t.Helper()
+	settings, err := filepath.Abs(filepath.Join(root, "test/tools/settings.mk"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), "make", "-f", settings, "-f", "-", target)
+	cmd.Dir = filepath.Join(t.TempDir(), directory)
+	if err := os.Mkdir(cmd.Dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=", "KUBEBUILDER_ASSETS="+assets)
+	cmd.Stdin = strings.NewReader(target + ": ; @echo 'using $(KUBEBUILDER_ASSETS)'\n")
+	output, err := cmd.CombinedOutput()
+	return string(output), err
+}
+
+func TestMakeRejectsASpaceInTheCheckoutsPathInOneLine(t *testing.T) {
+	output, err := readSettings(t, "my checkout", "clean", "")
+	if err == nil || !strings.Contains(output, "space") || strings.Count(output, "\n") != 1 {
+		t.Errorf("got the error %v and the output %q", err, output)
+	}
+}
+
+func TestOnlyTheEverydayTargetsReplaceAssetsWithoutControllers(t *testing.T) {
+	for _, c := range []struct {
+		target, binaries string
+		isKept           bool
+	}{
+		{"run", "kube-apiserver etcd", false},
+		{"demo", "kube-apiserver etcd", false},
+		{"test", "kube-apiserver etcd", false},
+		{"test-envtest", "kube-apiserver etcd", true},
+		{"test", "kube-apiserver kube-controller-manager", true},
+		{"test", "kubectl", true},
+	} {
+		assets := filepath.Join(t.TempDir(), "Application Support") // where setup-envtest stores them on macOS
+		if err := os.Mkdir(assets, 0o700); err != nil {
+			t.Fatal(err)
+		}
+		for name := range strings.FieldsSeq(c.binaries) {
+			if err := os.WriteFile(filepath.Join(assets, name), nil, 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		output, err := readSettings(t, "checkout", c.target, assets)
+		if err != nil || strings.Contains(output, "using "+assets) != c.isKept {
+			t.Errorf("%+v: got the error %v and the output %q", c, err, output)
+		}
+	}
+}
