@@ -54,12 +54,18 @@ func Consents(live metav1.Object, app *v1alpha1.Application) bool {
 // from a backup. A child that was orphaned under deletionPolicy Orphan lacks these labels. Anyone can set labels, so
 // they do not replace consent.
 func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
+	if metav1.GetControllerOfNoCopy(live) != nil {
+		return false
+	}
 	labels := live.GetLabels()
+	managedBy := labels[v1alpha1.LabelManagedBy]
+	if managedBy == v1alpha1.LabelOwnerValue {
+		return true
+	}
 	// A chart or an adoption may put another tool's name into managed-by. The default selector needs the label owner,
 	// so Orphan leaves it.
-	managedBy, hasOwnerLabel := labels[v1alpha1.LabelManagedBy], labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue
-	return metav1.GetControllerOfNoCopy(live) == nil &&
-		(managedBy == v1alpha1.LabelOwnerValue || hasOwnerLabel && (app.Spec.Selector != nil || managedBy != ""))
+	looksOrphaned := app.Spec.Selector == nil && managedBy == ""
+	return labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue && !looksOrphaned
 }
 
 // Of returns the verdict on a live object. Its metadata is enough if the object has a controller. Otherwise a
