@@ -76,7 +76,9 @@ func (p *pruner) pruneItems(at place, items []json.RawMessage) []byte {
 	var kept [][]byte
 	for i, item := range items {
 		before := len(p.unread)
-		if value := p.prune(at.item(i), item); value != nil && (!p.wholeItems || len(p.unread) == before) {
+		value := p.prune(at.item(i), item)
+		isIncomplete := p.wholeItems && len(p.unread) != before
+		if value != nil && !isIncomplete {
 			kept = append(kept, value)
 		}
 	}
