@@ -64,7 +64,8 @@ func cpuMetrics(percentage *int32) []autoscalingv2.MetricSpec {
 func observeAutoscaler(live *autoscalingv2.HorizontalPodAutoscaler, _ *appsv1.Deployment) Observation {
 	o := Observation{Summary: fmt.Sprintf("%d to %d replicas", ptr.Deref(live.Spec.MinReplicas, 1), live.Spec.MaxReplicas)}
 	for _, c := range live.Status.Conditions {
-		if c.Status != corev1.ConditionFalse || c.Type != autoscalingv2.AbleToScale && c.Type != autoscalingv2.ScalingActive {
+		isAboutScaling := c.Type == autoscalingv2.AbleToScale || c.Type == autoscalingv2.ScalingActive
+		if !isAboutScaling || c.Status != corev1.ConditionFalse {
 			continue
 		}
 		remedy := "its conditions have the details"
@@ -96,7 +97,8 @@ func importAutoscaler(app *v1alpha1.Application, _ *appsv1.Deployment, live *aut
 	}
 	if len(spec.Metrics) == 1 && spec.Metrics[0].Resource != nil {
 		if percentage := spec.Metrics[0].Resource.Target.AverageUtilization; equality.Semantic.DeepEqual(spec.Metrics, cpuMetrics(percentage)) {
-			app.Spec.Autoscaling.TargetCPUUtilizationPercentage, app.Spec.Autoscaling.Metrics = percentage, nil
+			app.Spec.Autoscaling.TargetCPUUtilizationPercentage = percentage
+			app.Spec.Autoscaling.Metrics = nil
 		}
 	}
 	return true, ""

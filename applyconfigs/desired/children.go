@@ -54,7 +54,8 @@ type buildInput struct {
 //
 // If the spec is invalid, the error is a *partial.InvalidError with every problem.
 func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (*Children, error) {
-	invalid, built := validateSpec(&app.Spec), builtChildren{}
+	invalid := validateSpec(&app.Spec)
+	built := builtChildren{}
 	values, err := copiesOf(app)
 	if err != nil {
 		return nil, err
@@ -63,18 +64,23 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 		if child.partial == nil && !child.Wanted(app) {
 			continue
 		}
+
+		// Build the child from the short fields.
 		inShortFields, err := values.parse(types, app, child, invalid)
 		if err != nil {
 			return nil, err
 		}
 		var config any
 		if child.Wanted(app) {
-			if config, err = child.build(app, buildInput{copies: values, earlier: built}); err != nil {
+			config, err = child.build(app, buildInput{copies: values, earlier: built})
+			if err != nil {
 				return nil, err
 			}
 		}
+
+		// Merge its partial object over it. Go on after a problem, so that all problems are reported at once.
 		merged, stated, err := child.partial.merge(types, app, config)
-		if problems := (*partial.InvalidError)(nil); errors.As(err, &problems) {
+		if problems, isInvalid := errors.AsType[*partial.InvalidError](err); isInvalid {
 			invalid.Join(problems)
 			merged = config
 		} else if err != nil {
@@ -83,6 +89,8 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 		if merged == nil {
 			continue
 		}
+
+		// A default that the spec overrides is an ordinary field, which no longer gives way to other managers.
 		written := stated.Union(inShortFields)
 		for name := range app.Spec.Labels {
 			written.Insert(fieldpath.MakePathOrDie("metadata", "labels", name))
@@ -91,7 +99,10 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 		built[child.ID] = builtChild{config: merged, stated: stated, defaults: defaults.Difference(written).Union(rewrittenIn(written))}
 	}
 	if service, wanted := built[ServiceID]; wanted && lacksPorts(service.config) {
-		invalid.Add(partial.Problem{Path: "spec.expose", Message: "a Service needs a port: set spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.spec.ports"})
+		invalid.Add(partial.Problem{
+			Path:    "spec.expose",
+			Message: "a Service needs a port: set spec.port, a servicePort in spec.additionalPorts, or ports in spec.service.spec.ports",
+		})
 	}
 	if err := invalid.OrNil(); err != nil {
 		return nil, err
@@ -149,13 +160,15 @@ func Build(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map
 	if err != nil {
 		return nil, err
 	}
-	intents, invalid := map[ID]*ownership.Intent{}, &partial.InvalidError{}
+	intents := map[ID]*ownership.Intent{}
+	invalid := &partial.InvalidError{}
 	for _, child := range Table {
 		built, wanted := (*children.built)[child.ID]
 		if !wanted {
 			continue
 		}
-		if intents[child.ID], err = intentOf(types, built.config, built.defaults); err != nil {
+		intents[child.ID], err = intentOf(types, built.config, built.defaults)
+		if err != nil {
 			return nil, err
 		}
 		contradictions(app, intents[child.ID], built.stated, invalid)

@@ -47,22 +47,30 @@ func (c copies) asChild(app *v1alpha1.Application, kind *Kind, selected func(*sh
 // objectAt returns the object at a path, which it creates if necessary. A list on the path has only the selected item.
 func objectAt(object map[string]any, path fieldpath.Path) map[string]any {
 	for len(path) > 0 {
-		name, inner := *path[0].FieldName, map[string]any{}
+		name := *path[0].FieldName
 		path = path[1:]
+		inner := map[string]any{}
+
+		// Descend into an object.
 		if len(path) == 0 || path[0].Key == nil {
 			if existing, exists := object[name].(map[string]any); exists {
 				inner = existing
 			}
-			object[name], object = inner, inner
+			object[name] = inner
+			object = inner
 			continue
 		}
+
+		// Descend into the only item of a list, and give it its keys.
 		if items, exists := object[name].([]map[string]any); exists {
 			inner = items[0]
 		}
 		for _, key := range *path[0].Key {
 			inner[key.Name] = key.Value.Unstructured()
 		}
-		object[name], object, path = []map[string]any{inner}, inner, path[1:]
+		object[name] = []map[string]any{inner}
+		object = inner
+		path = path[1:]
 	}
 	return object
 }
@@ -107,7 +115,8 @@ func (c copies) replace(app *v1alpha1.Application, kind *Kind, object *partial.O
 			continue
 		}
 		if value := object.Value(row.path(app)); value != nil {
-			if c[row.name], err = json.Marshal(value); err != nil {
+			c[row.name], err = json.Marshal(value)
+			if err != nil {
 				return fmt.Errorf("encoding spec.%s: %w", row.name, err)
 			}
 		}
@@ -120,7 +129,8 @@ func (c copies) replace(app *v1alpha1.Application, kind *Kind, object *partial.O
 func shortSpelling(app *v1alpha1.Application, child *Child, long string) string {
 	for _, row := range shortRows {
 		rest, isWithin := strings.CutPrefix(long, child.partial.field+partial.PathString(row.path(app)))
-		if isWithin && row.childKind() == child.Kind && (rest == "" || slices.Contains([]byte(".["), rest[0])) {
+		endsAtField := rest == "" || slices.Contains([]byte(".["), rest[0])
+		if isWithin && endsAtField && row.childKind() == child.Kind {
 			return "spec." + row.name + rest
 		}
 	}

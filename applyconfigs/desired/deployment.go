@@ -2,7 +2,6 @@ package desired
 
 import (
 	"fmt"
-	"maps"
 
 	corev1 "k8s.io/api/core/v1"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
@@ -109,7 +108,9 @@ func convertNested(app *v1alpha1.Application) (*nestedFields, error) {
 func addPodLabels(app *v1alpha1.Application, template *corev1ac.PodTemplateSpecApplyConfiguration) {
 	labels := podLabels(app)
 	if template.ObjectMetaApplyConfiguration != nil {
-		maps.DeleteFunc(labels, func(name, _ string) bool { _, overridden := template.Labels[name]; return overridden })
+		for name := range template.Labels {
+			delete(labels, name)
+		}
 	}
 	template.WithLabels(labels)
 }

@@ -38,14 +38,18 @@ func podLabels(app *v1alpha1.Application) map[string]string {
 
 // OwnLabels returns the labels that the operator adds to a child although neither the spec nor the selector asks for them.
 func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
-	own, partial := labelsOf(app), RowOf(kind.Kind).partial.of(app)
+	own := labelsOf(app)
+	partial := RowOf(kind.Kind).partial.of(app)
 	content, _ := ownership.ToContent(partial) // empty if it is not valid JSON
 	maps.DeleteFunc(own, func(name, _ string) bool {
 		_, selects := app.Selector().MatchLabels[name]
 		_, isCommon := app.Spec.Labels[name]
-		_, isForService := app.Spec.ServiceLabels[name]
-		return selects || isCommon || isForService && kind.Kind == ServiceKind.Kind ||
-			ownership.ValueAt(content, fieldpath.MakePathOrDie("metadata", "labels", name)) != nil
+		_, isInServiceLabels := app.Spec.ServiceLabels[name]
+		isForService := isInServiceLabels && kind.Kind == ServiceKind.Kind
+		if selects || isCommon || isForService {
+			return true
+		}
+		return ownership.ValueAt(content, fieldpath.MakePathOrDie("metadata", "labels", name)) != nil
 	})
 	return own
 }

@@ -63,7 +63,8 @@ func (o *override) path() fieldpath.Path {
 // merge, and the fields that the partial object sets. If the partial object is invalid, the error is a
 // *partial.InvalidError with every problem, and the result must not be applied.
 func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
-	none, raw := fieldpath.NewSet(), o.of(app)
+	none := fieldpath.NewSet()
+	raw := o.of(app)
 	if raw == nil || len(raw.Raw) == 0 {
 		return config, none, nil
 	}
@@ -72,6 +73,8 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 			Path: o.field, Message: fmt.Sprintf("without %[1]s there is no %[2]s: set %[1]s, or remove %[3]s", o.needs, o.kind.Kind, o.field),
 		}}}
 	}
+
+	// Parse the partial object, and merge it.
 	problems := &partial.InvalidError{}
 	object, err := partial.Parse(types, *o.kind, o.field, raw.Raw)
 	if err != nil && !errors.As(err, &problems) {
@@ -93,6 +96,8 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 		dropEmptyValuesBesideSources(app, child)
 		dropEmptyGRPCServices(app, child)
 	}
+
+	// Reject the fields that are reserved, that a short field sets too, or that would have no effect.
 	problems.Join(o.checkReserved(app, object))
 	problems.Join(o.checkOverlap(app, overlap))
 	for _, problem := range o.ignored(child.Object) {
@@ -119,7 +124,11 @@ func ignoredDeploymentFields(deployment map[string]any) []partial.Problem {
 func (o *override) checkReserved(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	for _, r := range reservedFields(app, o.kind.Kind) {
-		if managedfields.Holds(object.Fields(), r.path) && (r.fixedValue == nil || !reflect.DeepEqual(object.Value(r.path), r.fixedValue)) {
+		if !managedfields.Holds(object.Fields(), r.path) {
+			continue
+		}
+		repeatsFixedValue := r.fixedValue != nil && reflect.DeepEqual(object.Value(r.path), r.fixedValue)
+		if !repeatsFixedValue {
 			problems.Add(partial.Problem{Path: o.field + r.path.String(), Message: r.message})
 		}
 	}
@@ -135,7 +144,10 @@ func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set
 	fields.Iterate(func(path fieldpath.Path) {
 		short, row := sources.short(o.kind.Kind, path)
 		switch {
-		case row == nil, row.common, !short.Held, row.derived && defaults.Has(path):
+		case row == nil, !short.Held:
+		// No short field sets this field.
+		case row.common, row.derived && defaults.Has(path):
+			// The partial object may override the fields that all children get, and the operator's defaults.
 		case problems.Full():
 			problems.More++
 		default:

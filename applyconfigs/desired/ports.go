@@ -22,7 +22,8 @@ const mainIndex = -1
 
 func portsOf(app *v1alpha1.Application) []port {
 	all := app.Ports()
-	ports, first := make([]port, len(all)), len(app.Spec.AdditionalPorts)-len(all)
+	ports := make([]port, len(all))
+	first := len(app.Spec.AdditionalPorts) - len(all)
 	for i := range all {
 		ports[i] = port{all[i], first + i}
 	}
@@ -40,7 +41,10 @@ func portAt(app *v1alpha1.Application, kind string, item fieldpath.PathElement) 
 		return port{}, false
 	}
 	for _, p := range portsOf(app) {
-		if kind == ServiceKind.Kind && p.ServicePort != nil && item.Equals(p.serviceItem()) || kind == DeploymentKind.Kind && item.Equals(p.containerItem()) {
+		if kind == ServiceKind.Kind && p.ServicePort != nil && item.Equals(p.serviceItem()) {
+			return p, true
+		}
+		if kind == DeploymentKind.Kind && item.Equals(p.containerItem()) {
 			return p, true
 		}
 	}

@@ -41,6 +41,7 @@ func containerPortSource(app *v1alpha1.Application, inList fieldpath.Path) (Sour
 		isAlone := p.index == mainIndex && spec.Expose == "" && spec.PortName == nil && spec.Protocol == ""
 		return Source{Path: p.field("port"), Held: true, Settable: true, Removable: isAlone}, true
 	case !isInSpec:
+		return Source{}, false
 	case inList[1].Equals(nameField):
 		// Without its name, the main port would have the default name, and a port of the Service another name or target.
 		isOptional := p.index != mainIndex && p.Name != "" && p.ServicePort == nil

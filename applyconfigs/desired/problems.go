@@ -76,6 +76,7 @@ func rejectedInContainer(app *v1alpha1.Application, c *corev1.Container, isInit 
 	}
 	switch {
 	case c.Image != "":
+		// The container has its image.
 	case isInit: // spec.containerName cannot name an init container
 		messages = append(messages, subject+" has no image: add one")
 	default:
@@ -176,25 +177,37 @@ func unnamedPort(app *v1alpha1.Application, service *corev1.Service) string {
 	if !slices.ContainsFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return p.Name == "" }) {
 		return ""
 	}
+
+	// Find a generated port and an entry of spec.service. For both, prefer one without a name.
 	var generated *port
 	var entry *corev1.ServicePort
-	isUnnamed, sources := false, SourcesOf(app)
+	isUnnamed := false
+	sources := SourcesOf(app)
 	for i := range service.Spec.Ports {
 		live := &service.Spec.Ports[i]
 		item := portItem("port", live.Port, cmp.Or(live.Protocol, corev1.ProtocolTCP))
 		if p, isGenerated := portAt(app, ServiceKind.Kind, item); isGenerated {
 			if generated == nil || live.Name == "" {
-				generated, isUnnamed = &p, live.Name == ""
+				generated = &p
+				isUnnamed = live.Name == ""
 			}
-		} else if entry == nil || entry.Name != "" && live.Name == "" {
-			if source, _ := sources.Of(ServiceKind.Kind, append(childSpec(app), portsField, item)); source.Held && source.Partial != "" {
-				entry = live
-			}
+			continue
+		}
+		isPreferred := entry != nil && entry.Name != "" && live.Name == ""
+		if entry != nil && !isPreferred {
+			continue
+		}
+		if source, _ := sources.Of(ServiceKind.Kind, append(childSpec(app), portsField, item)); source.Held && source.Partial != "" {
+			entry = live
 		}
 	}
-	if generated == nil || entry == nil || !isUnnamed && entry.Name != "" {
+	if generated == nil || entry == nil {
 		return ""
 	}
+	if !isUnnamed && entry.Name != "" {
+		return "" // the port without a name is another manager's
+	}
+
 	field := func(name string) string { return strings.TrimPrefix(generated.field(name).String(), ".") }
 	naming := "give the entry a name"
 	if isUnnamed {

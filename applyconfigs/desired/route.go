@@ -90,8 +90,10 @@ func verdictOf(live *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference) (acc
 	for _, entry := range currentEntries(live, parent) {
 		isComplete := true
 		for _, needed := range []gatewayv1.RouteConditionType{gatewayv1.RouteConditionAccepted, gatewayv1.RouteConditionResolvedRefs} {
-			switch c := meta.FindStatusCondition(entry.Conditions, string(needed)); {
-			case c == nil || c.Status == metav1.ConditionUnknown || c.ObservedGeneration != 0 && c.ObservedGeneration != live.Generation:
+			c := meta.FindStatusCondition(entry.Conditions, string(needed))
+			isOutdated := c != nil && c.ObservedGeneration != 0 && c.ObservedGeneration != live.Generation
+			switch {
+			case c == nil || c.Status == metav1.ConditionUnknown || isOutdated:
 				isComplete = false
 			case c.Status == metav1.ConditionFalse:
 				return false, c

@@ -26,13 +26,14 @@ func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
 	}
 	const loadBalancer, nodePorts = "expose: LoadBalancer", "expose: NodePort or LoadBalancer"
 	spec := &service.Spec
-	isBalanced, isInternal := spec.Type == corev1.ServiceTypeLoadBalancer, spec.Type == corev1.ServiceTypeClusterIP
+	isBalanced := spec.Type == corev1.ServiceTypeLoadBalancer
+	isInternal := spec.Type == corev1.ServiceTypeClusterIP
 	check(spec.SessionAffinityConfig != nil && spec.SessionAffinity != corev1.ServiceAffinityClientIP,
 		"sessionAffinityConfig", "sessionAffinity ClientIP")
 	check(spec.AllocateLoadBalancerNodePorts != nil && !isBalanced, "allocateLoadBalancerNodePorts", loadBalancer)
 	check(spec.LoadBalancerClass != nil && !isBalanced, "loadBalancerClass", loadBalancer)
-	check(spec.HealthCheckNodePort != 0 && (!isBalanced || spec.ExternalTrafficPolicy == corev1.ServiceExternalTrafficPolicyCluster),
-		"healthCheckNodePort", loadBalancer+" and externalTrafficPolicy Local")
+	mayHaveHealthCheck := isBalanced && spec.ExternalTrafficPolicy != corev1.ServiceExternalTrafficPolicyCluster
+	check(spec.HealthCheckNodePort != 0 && !mayHaveHealthCheck, "healthCheckNodePort", loadBalancer+" and externalTrafficPolicy Local")
 	check(spec.ExternalTrafficPolicy != "" && isInternal && len(spec.ExternalIPs) == 0, "externalTrafficPolicy", nodePorts)
 	for _, port := range spec.Ports {
 		check(port.NodePort != 0 && isInternal, fmt.Sprintf("ports[port=%d].nodePort", port.Port), nodePorts)

@@ -94,7 +94,10 @@ func isRequired(t reflect.Type, path fieldpath.Path) bool {
 	}
 	for _, field := range reflect.VisibleFields(t) {
 		if name, options, _ := strings.Cut(field.Tag.Get("json"), ","); name == *path[0].FieldName {
-			return len(path) == 1 && options == "" || isRequired(field.Type, path[1:])
+			if len(path) == 1 {
+				return options == ""
+			}
+			return isRequired(field.Type, path[1:])
 		}
 	}
 	return false

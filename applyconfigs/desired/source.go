@@ -60,25 +60,34 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	if child.partial == nil {
 		return s.ofOptionalChild(child, path)
 	}
-	part, given := child.partial, child.partial.raw(&s.app.Spec)
-	if len(path) == 0 || path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app)) || ownership.IsKey(path) {
+	if len(path) == 0 || ownership.IsKey(path) {
 		return Source{}, false
 	}
+	isMainContainer := path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app))
+	if isMainContainer {
+		return Source{}, false
+	}
+
+	// Look the field up in the short fields, and then in the partial object.
 	short, row := s.short(kind, path)
 	if _, isPort := portAt(s.app, kind, path[len(path)-1]); row != nil && row.derived && isPort {
 		return short, true // even if the partial object sets other fields of that port
 	}
+	part := child.partial
 	long := append(part.path(), path...)
 	var value any
-	if given != nil {
+	if part.raw(&s.app.Spec) != nil {
 		value = ownership.ValueAt(s.content(), long)
 	}
 	held := value != nil
 	if !held && !short.Held && s.isReserved(kind, path) {
 		return Source{}, false
 	}
+	if row != nil && !held {
+		return short, true
+	}
 	// If the short field is set, the partial object can only have an empty value here, which counts as unset.
-	if row != nil && (!held || !row.common && ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil) {
+	if row != nil && !row.common && ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil {
 		return short, true
 	}
 	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
@@ -94,7 +103,9 @@ func (s *Sources) ofOptionalChild(child *Child, path fieldpath.Path) (Source, bo
 	}
 	source := Source{Path: fieldpath.MakePathOrDie("spec", child.Field), Held: true}
 	if slices.Contains(child.copied(s.app), *path[1].FieldName) {
-		source.Path, source.Copied, source.Settable = append(source.Path, path[1:]...), true, true
+		source.Path = append(source.Path, path[1:]...)
+		source.Copied = true
+		source.Settable = true
 	}
 	return source, true
 }
@@ -113,8 +124,11 @@ func (s *Sources) hasFirmDefault(kind string, path fieldpath.Path) bool {
 // overrides the default.
 func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 	source, exists := s.Of(kind, path)
-	if !exists || source.Held && source.Settable {
-		return source, exists
+	if !exists {
+		return source, false
+	}
+	if source.Held && source.Settable {
+		return source, true
 	}
 	if !s.hasFirmDefault(kind, path) {
 		return source, source.Held

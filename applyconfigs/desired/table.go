@@ -43,7 +43,7 @@ type Child struct {
 	// Needs is the child that this object refers to. The Application must control that child, or this object would act
 	// on an unrelated Deployment or Service.
 	Needs ID
-	// IsEntrance is set if clients reach the Service through the object.
+	// IsEntrance is set for an entrance: an object through which clients reach the Service, such as an HTTPRoute.
 	IsEntrance bool
 	// Scaler is set if the object's controller scales the Deployment.
 	Scaler *Scaler
