@@ -82,11 +82,13 @@ func Substitute(
 			}
 		})
 	}
-	if intent, err = withZeros(types, intent, hidden); err != nil {
+	intent, err = withZeros(types, intent, hidden)
+	if err != nil {
 		return nil, err
 	}
 	// The other fields are replaced in place. Removing and adding them would reorder lists, which restarts pods.
-	if intent, err = intent.WithoutFields(lacking); err != nil {
+	intent, err = intent.WithoutFields(lacking)
+	if err != nil {
 		return nil, err
 	}
 	return intent.WithLive(live, kept)
@@ -135,7 +137,8 @@ func liveFields(types apimanagedfields.TypeConverter, intent *ownership.Intent, 
 	if err != nil {
 		return nil, err
 	}
-	if extract, err = extract.WithLive(live, within); err != nil {
+	extract, err = extract.WithLive(live, within)
+	if err != nil {
 		return nil, err
 	}
 	return extract.Fields(), nil
@@ -153,7 +156,12 @@ func leavesWithin(fields *fieldpath.Set, paths []fieldpath.Path) *fieldpath.Set 
 // of a struct are not independent, for example the value and valueFrom of a variable.
 func unitsOf(kind *typed.TypedValue, intent *ownership.Intent, paths []fieldpath.Path) (units []fieldpath.Path) {
 	for _, path := range paths {
-		if !isMap(kind, path) || intent.Fields().Has(path) && managedfields.Inside(intent.Fields(), path).Empty() { // atomic or empty
+		if !isMap(kind, path) {
+			units = append(units, path)
+			continue
+		}
+		isAtomicOrEmpty := intent.Fields().Has(path) && managedfields.Inside(intent.Fields(), path).Empty()
+		if isAtomicOrEmpty {
 			units = append(units, path)
 			continue
 		}
