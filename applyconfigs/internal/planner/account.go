@@ -23,7 +23,8 @@ func (s *state) accountExclusions(owners managedfields.Entries, intent *ownershi
 		return nil
 	}
 	e := Exclusion{desired: []fieldpath.Path{oldAccountPath}, obstacle: accountPath}
-	if e.conflicts = s.obstacleConflicts(owners, &e); len(e.conflicts) == 0 {
+	e.conflicts = s.obstacleConflicts(owners, &e)
+	if len(e.conflicts) == 0 {
 		return nil
 	}
 	return []Exclusion{e}
@@ -38,8 +39,13 @@ func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
 	live, owned := s.value(oldAccountPath), s.owns(s.self, oldAccountPath)
 	switch {
 	case !s.hasPods, s.value(accountPath) == nil, live == nil, s.shared(accountPath), s.shared(oldAccountPath),
-		owned == s.owns(s.self, accountPath), isDesired, isDesiredByOldName && (!owned || desired == live):
+		owned == s.owns(s.self, accountPath), isDesired:
 		return fieldpath.NewSet()
+	case isDesiredByOldName:
+		changesOldField := owned && desired != live
+		if !changesOldField {
+			return fieldpath.NewSet()
+		}
 	}
 	return fieldpath.NewSet(accountPath, oldAccountPath)
 }

@@ -129,7 +129,10 @@ func (s *state) wholeNewParts(fields *fieldpath.Set) *fieldpath.Set {
 func unownedExclusions(intent *ownership.Intent, exclusions []Exclusion) *fieldpath.Set {
 	obstacle, desired := pathsOf(slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
 		isDesired := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
-		return len(e.conflicts) > 0 || len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isDesired)
+		if len(e.conflicts) > 0 {
+			return true
+		}
+		return len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isDesired)
 	}))
 	return obstacle.Union(desired)
 }

@@ -16,7 +16,8 @@ func Merge(live ownership.Object, steps []*ownership.Intent) (*unstructured.Unst
 	if live != nil {
 		var conflicts []ownership.Conflict
 		var err error
-		if merged, conflicts, err = step.Merge(live); merged == nil {
+		merged, conflicts, err = step.Merge(live)
+		if merged == nil {
 			return nil, conflicts, err
 		}
 	}

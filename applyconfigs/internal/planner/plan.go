@@ -81,8 +81,14 @@ func (p *Plan) compute(o Options) (err error) {
 	if p.unverified {
 		return p.leaveToServer(o)
 	}
-	if len(o.Known) == 0 && (p.takeShortcut() || !o.Yield && p.blockOnTakenFields()) {
-		return nil
+	if len(o.Known) == 0 {
+		isFilled := p.takeShortcut()
+		if !isFilled && !o.Yield {
+			isFilled = p.blockOnTakenFields()
+		}
+		if isFilled {
+			return nil
+		}
 	}
 	narrowed, err := p.Target.YieldDefaults(p.Live)
 	if err == nil {
@@ -91,7 +97,8 @@ func (p *Plan) compute(o Options) (err error) {
 	if err != nil || narrowed != p.Target {
 		return p.restart(narrowed, o, err)
 	}
-	if p.Difference, err = p.Target.Compare(p.Live); err != nil {
+	p.Difference, err = p.Target.Compare(p.Live)
+	if err != nil {
 		return err
 	}
 	state, err := observe(p.Target, p.Live, o)
@@ -102,7 +109,8 @@ func (p *Plan) compute(o Options) (err error) {
 		return state.addSteps(p, nil)
 	}
 	// An empty string that another manager also owns is no conflict, but the API server would report one.
-	if narrowed, err = p.Target.WithoutOmitted(p.Live); err != nil || narrowed != p.Target {
+	narrowed, err = p.Target.WithoutOmitted(p.Live)
+	if err != nil || narrowed != p.Target {
 		return p.restart(narrowed, o, err)
 	}
 	exclusions, err := state.addConflicts(p)
@@ -110,7 +118,8 @@ func (p *Plan) compute(o Options) (err error) {
 		return err
 	}
 	if len(p.Conflicts) > 0 {
-		if p.Blocked = !o.Yield || slices.ContainsFunc(p.Conflicts, p.cannotYield); p.Blocked {
+		p.Blocked = !o.Yield || slices.ContainsFunc(p.Conflicts, p.cannotYield)
+		if p.Blocked {
 			return nil
 		}
 		if err := state.yield(p, exclusions); err != nil {
@@ -138,10 +147,12 @@ func (s *state) addConflicts(plan *Plan) ([]Exclusion, error) {
 	}
 	direct = append(direct, s.scaledToZero(intent)...)
 	if len(direct) > 0 {
-		if intent, err = intent.Without(direct); err != nil {
+		intent, err = intent.Without(direct)
+		if err != nil {
 			return nil, err
 		}
-		if merged, _, err = intent.Merge(s.live); err != nil {
+		merged, _, err = intent.Merge(s.live)
+		if err != nil {
 			return nil, fmt.Errorf("predicting the apply: %w", err)
 		}
 	}
@@ -176,15 +187,20 @@ var ownerReferencesPath = fieldpath.MakePathOrDie("metadata", "ownerReferences")
 // cannotYield reports whether omitting a field would defeat the apply: the old container would keep running, or an adopted object would
 // stay without its controller. A field without a Path cannot be omitted.
 func (p *Plan) cannotYield(c ownership.Conflict) bool {
-	return c.Path == nil || c.IsFirm() || managedfields.IsWithin(c.Path, ownerReferencesPath) && metav1.GetControllerOfNoCopy(p.Live) == nil
+	if c.Path == nil || c.IsFirm() {
+		return true
+	}
+	return managedfields.IsWithin(c.Path, ownerReferencesPath) && metav1.GetControllerOfNoCopy(p.Live) == nil
 }
 
 // yield removes the conflicting fields from the plan's Target.
 func (s *state) yield(plan *Plan, exclusions []Exclusion) (err error) {
-	if plan.Target, err = plan.Target.Without(plan.Conflicts); err != nil {
+	plan.Target, err = plan.Target.Without(plan.Conflicts)
+	if err != nil {
 		return err
 	}
-	if plan.Target, err = s.withoutExcluded(plan.Target, exclusions); err != nil {
+	plan.Target, err = s.withoutExcluded(plan.Target, exclusions)
+	if err != nil {
 		return err
 	}
 	plan.Difference, err = plan.Target.Compare(s.live)

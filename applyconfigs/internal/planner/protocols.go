@@ -24,7 +24,11 @@ func hasEmptyProtocolKey(fields *fieldpath.Set) (found bool) {
 		return key.Name == protocolField && ownership.IsEmpty(key.Value.Unstructured())
 	}
 	fields.Children.Iterate(func(element fieldpath.PathElement) {
-		found = found || element.Key != nil && slices.ContainsFunc(*element.Key, isEmpty) || hasEmptyProtocolKey(fields.WithPrefix(element))
+		if found {
+			return
+		}
+		hasEmptyKey := element.Key != nil && slices.ContainsFunc(*element.Key, isEmpty)
+		found = hasEmptyKey || hasEmptyProtocolKey(fields.WithPrefix(element))
 	})
 	return found
 }

@@ -294,7 +294,8 @@ func (r *rejection) relatedChanges(at fieldpath.Path, words []string) []fieldpat
 		part := at[:n].String()
 		near, isKnown := r.near[part]
 		if !isKnown {
-			if near = managedfields.LeavesWithin(r.released, at[:n]); len(near) == 0 {
+			near = managedfields.LeavesWithin(r.released, at[:n])
+			if len(near) == 0 {
 				near = managedfields.LeavesWithin(r.set, at[:n])
 			}
 			if len(near) > 0 {
@@ -320,7 +321,8 @@ func (r *rejection) mentionedChanges(at fieldpath.Path, words []string) (named [
 			shared++
 		}
 		isNamed := mentioned(path, shared, words)
-		if shared > nearest && (isNamed || shared == len(at)) {
+		isRelevant := isNamed || shared == len(at)
+		if isRelevant && shared > nearest {
 			named, nearest = nil, shared
 		}
 		if isNamed && shared == nearest {

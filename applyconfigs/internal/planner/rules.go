@@ -150,8 +150,10 @@ func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set,
 		switch isDesired := managedfields.Holds(desired, container); {
 		case isDesired && !managedfields.Holds(live, container):
 			added = append(added, container)
-		case !isDesired && (isRenamed || managedfields.Holds(before, container)):
-			left = append(left, container)
+		case !isDesired:
+			if isRenamed || managedfields.Holds(before, container) {
+				left = append(left, container)
+			}
 		}
 	}
 	sameProgram := func(container fieldpath.Path) string {

@@ -18,7 +18,10 @@ var specField = fieldpath.MakePathOrDie("spec")[0]
 // That covers most reconciles. It reports whether it has filled the plan.
 func (p *Plan) takeShortcut() bool {
 	changed, fits := p.Target.FitsBut(p.Live)
-	if !fits || IsHandedOver(p.Live, p.Target.Manager()) || !changed.Empty() && !isSimpleChange(p.Target, p.Live, changed) {
+	if !fits || IsHandedOver(p.Live, p.Target.Manager()) {
+		return false
+	}
+	if !changed.Empty() && !isSimpleChange(p.Target, p.Live, changed) {
 		return false
 	}
 	p.Difference, p.Fits = ownership.UpToDate(), changed.Empty()

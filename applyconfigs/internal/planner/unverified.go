@@ -36,12 +36,16 @@ func IsUnverified(p *Plan) bool { return p.unverified }
 
 // leaveToServer fills the plan with a single apply. Its only conflicts are those that the API server has reported.
 func (p *Plan) leaveToServer(o Options) (err error) {
-	if p.Target, err = withLiveIPFamilies(p.Target, p.Live); err != nil {
+	p.Target, err = withLiveIPFamilies(p.Target, p.Live)
+	if err != nil {
 		return err
 	}
 	p.Conflicts = ownership.SortConflicts(Conflicts(o.Known))
-	if p.Blocked = len(p.Conflicts) > 0 && (!o.Yield || slices.ContainsFunc(p.Conflicts, p.cannotYield)); !p.Blocked {
-		if p.Target, err = p.Target.Without(p.Conflicts); err != nil {
+	yieldsAll := o.Yield && !slices.ContainsFunc(p.Conflicts, p.cannotYield)
+	p.Blocked = len(p.Conflicts) > 0 && !yieldsAll
+	if !p.Blocked {
+		p.Target, err = p.Target.Without(p.Conflicts)
+		if err != nil {
 			return err
 		}
 		p.Steps = []*ownership.Intent{p.Target}
@@ -57,7 +61,10 @@ var conflictMessage = regexp.MustCompile(`^conflict with ("(?:[^"\\]|\\.)*")(?: 
 // ReportedConflicts returns the conflicts in the causes of a rejection, if the plan could not have predicted them: it is unverified, or
 // its object comes from the fake client, which sets no UID and merges by its own schemas. Otherwise the result is nil.
 func ReportedConflicts(p *Plan, types apimanagedfields.TypeConverter, causes []metav1.StatusCause) (found []Exclusion) {
-	if p.call == nil || p.Live == nil || !p.unverified && p.Live.GetUID() != "" {
+	if p.call == nil || p.Live == nil {
+		return nil
+	}
+	if !p.unverified && p.Live.GetUID() != "" {
 		return nil
 	}
 	gvk := p.Desired.GroupVersionKind()
