@@ -70,7 +70,8 @@ func Claims(
 				released.Insert(path.Copy())
 			}
 		})
-		if entry.Fields = released; !released.Empty() {
+		entry.Fields = released
+		if !released.Empty() {
 			claims = append(claims, entry)
 		}
 	}

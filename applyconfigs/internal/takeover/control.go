@@ -21,8 +21,11 @@ const (
 // ControlOf returns the relation between an object and an owner. An earlier owner with the same name is another owner.
 func ControlOf(live, owner metav1.Object) Control {
 	controller, deleting := metav1.GetControllerOfNoCopy(live), !live.GetDeletionTimestamp().IsZero()
-	// A fake client assigns no UIDs, so only the names distinguish its owners.
-	controlled := controller != nil && controller.UID == owner.GetUID() && (controller.UID != "" || controller.Name == owner.GetName())
+	controlled := controller != nil && controller.UID == owner.GetUID()
+	if controlled && controller.UID == "" {
+		// A fake client assigns no UIDs, so only the names distinguish its owners.
+		controlled = controller.Name == owner.GetName()
+	}
 	switch {
 	case controlled && deleting:
 		return Terminating

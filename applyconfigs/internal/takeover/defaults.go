@@ -18,7 +18,10 @@ func IsDefault(path fieldpath.Path, live any) bool {
 		return len(content) == 0
 	}
 	known, hasDefault := serverDefaults[*name]
-	return hasDefault && (known == nil || value.Equals(value.NewValueInterface(known), value.NewValueInterface(live)))
+	if !hasDefault {
+		return false
+	}
+	return known == nil || value.Equals(value.NewValueInterface(known), value.NewValueInterface(live))
 }
 
 // serverDefaults maps field names to their default values. Nil means that the API server derives the value from another

@@ -56,7 +56,8 @@ func splitFinalizers(entry metav1.ManagedFieldsEntry, desired *fieldpath.Set) (s
 	if fields.Has(finalizersPath) {
 		foreign.Insert(finalizersPath)
 	}
-	if stays, err = withFields(entry, foreign); err != nil {
+	stays, err = withFields(entry, foreign)
+	if err != nil {
 		return nil, nil, err
 	}
 	moves, err = withFields(entry, fields.Difference(foreign))

@@ -80,6 +80,8 @@ func isPullPolicy(path fieldpath.Path) bool {
 		}
 		return ptr.Deref(path[len(path)-n].FieldName, "")
 	}
-	return fromEnd(1) == "imagePullPolicy" && (fromEnd(3) == "containers" || fromEnd(3) == "initContainers") ||
-		fromEnd(1) == "pullPolicy" && fromEnd(2) == "image" && fromEnd(4) == "volumes"
+	if fromEnd(1) == "imagePullPolicy" {
+		return fromEnd(3) == "containers" || fromEnd(3) == "initContainers"
+	}
+	return fromEnd(1) == "pullPolicy" && fromEnd(2) == "image" && fromEnd(4) == "volumes"
 }
