@@ -37,7 +37,8 @@ func CheckSize(live metav1.Object) error {
 	total, most, largest := 0, 0, 0
 	for i := range entries {
 		parts := countParts(entries[i].FieldsV1.GetRawBytes())
-		if total += parts; parts > most {
+		total += parts
+		if parts > most {
 			most, largest = parts, i
 		}
 	}
@@ -87,7 +88,8 @@ func cutString(encoded []byte) (before, text, after []byte) {
 func countValues(key []byte) (count int) {
 	var escapedInString, escaped, quoted bool
 	for _, c := range key {
-		if escapedInString = c == '\\' && !escapedInString; escapedInString {
+		escapedInString = c == '\\' && !escapedInString
+		if escapedInString {
 			continue
 		}
 		switch {
@@ -97,7 +99,9 @@ func countValues(key []byte) (count int) {
 			escaped = true
 		case c == '"':
 			quoted = !quoted
-		case !quoted && (c == '{' || c == '[' || c == ','):
+		case quoted:
+		// The characters of a string begin no value.
+		case c == '{' || c == '[' || c == ',':
 			count++
 		}
 	}
