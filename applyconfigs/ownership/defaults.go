@@ -51,7 +51,11 @@ func (i *Intent) YieldDefaults(live Object) (*Intent, error) {
 	yielded := fieldpath.NewSet()
 	owned.Union(ofPods).Iterate(func(path fieldpath.Path) {
 		desired, _ := i.Value(path)
-		if current, exists := liveValue(path); current != desired && (exists || ofPods.Has(path)) {
+		current, exists := liveValue(path)
+		if current == desired {
+			return
+		}
+		if exists || ofPods.Has(path) {
 			yielded.Insert(path.Copy())
 		}
 	})

@@ -62,7 +62,10 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 		case !isDesired:
 			return true
 		}
-		return (!isDesired || !f.clears(desired, live, field.Type)) && f.field(name, desired, live, field.Type)
+		if isDesired && f.clears(desired, live, field.Type) {
+			return false
+		}
+		return f.field(name, desired, live, field.Type)
 	})
 	fits = fits && matched == len(i.content())-len([]string{"apiVersion", "kind"})
 	for _, path := range f.changed {
@@ -137,10 +140,16 @@ func (f *matcher) value(desired any, live value.Value, ref smdschema.TypeRef) bo
 	switch {
 	case atom.Map != nil && atom.Map.ElementRelationship != smdschema.Atomic && live.IsMap():
 		fields, isMap := desired.(map[string]any)
-		return (isMap || desired == nil) && f.fields(fields, live, atom.Map)
+		if !isMap && desired != nil {
+			return false
+		}
+		return f.fields(fields, live, atom.Map)
 	case atom.List != nil && atom.List.ElementRelationship == smdschema.Associative && live.IsList():
 		items, isList := desired.([]any)
-		return (isList || desired == nil) && f.items(items, live, atom.List)
+		if !isList && desired != nil {
+			return false
+		}
+		return f.items(items, live, atom.List)
 	case desired == nil:
 		return true
 	}
@@ -172,7 +181,10 @@ func (f *matcher) fields(desired map[string]any, live value.Value, t *smdschema.
 			return true
 		}
 		field, _ := t.FindField(name)
-		return (!isDesired || !f.clears(desired, live, field.Type)) && f.field(name, desired, live, field.Type)
+		if isDesired && f.clears(desired, live, field.Type) {
+			return false
+		}
+		return f.field(name, desired, live, field.Type)
 	})
 	return fits && matched == len(desired)
 }
@@ -197,7 +209,8 @@ func (f *matcher) items(desired []any, live value.Value, t *smdschema.List) bool
 		}
 		for n := known; n < len(f.changed); n++ {
 			path := f.changed[n]
-			if len(path) == 0 || len(path) == 1 && slices.Contains(t.Keys, *path[0].FieldName) {
+			isKey := len(path) == 1 && slices.Contains(t.Keys, *path[0].FieldName)
+			if len(path) == 0 || isKey {
 				return false // the keys differ, so this is a different item
 			}
 			f.changed[n] = append(path, f.element(want, t))
@@ -237,7 +250,8 @@ func (f *matcher) element(desired any, t *smdschema.List) fieldpath.PathElement 
 // key returns the value of a key of a desired item, and whether the item sets it. If not, the value is the key's default.
 func (f *matcher) key(desired any, name string, t *smdschema.List) (key any, isWritten bool) {
 	written, _ := desired.(map[string]any)
-	if key, isWritten = written[name]; isWritten {
+	key, isWritten = written[name]
+	if isWritten {
 		return key, true
 	}
 	element, _ := f.schema.Resolve(t.ElementType)

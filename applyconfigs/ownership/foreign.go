@@ -83,10 +83,12 @@ func (i *Intent) Unowned(live, defaulted Object) (*fieldpath.Set, error) {
 	}
 	known, different := fieldpath.NewSet(), fieldpath.NewSet()
 	if !isNil(defaulted) {
-		if _, known, err = i.kind.liveFields(defaulted); err != nil {
+		_, known, err = i.kind.liveFields(defaulted)
+		if err != nil {
 			return nil, err
 		}
-		if different, err = i.nonDefaultFields(object, defaulted); err != nil {
+		different, err = i.nonDefaultFields(object, defaulted)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -94,7 +96,9 @@ func (i *Intent) Unowned(live, defaulted Object) (*fieldpath.Set, error) {
 	existing.Difference(owned).Iterate(func(path fieldpath.Path) {
 		for n := range path {
 			part, isList := path[:n+1], n+1 < len(path) && path[n+1].Key != nil
-			isReported := path[n].Key != nil || !isList && managedfields.Holds(different, part) && managedfields.Holds(known, path[:n])
+			isItem := path[n].Key != nil
+			isNonDefaultField := !isItem && !isList && managedfields.Holds(different, part) && managedfields.Holds(known, path[:n])
+			isReported := isItem || isNonDefaultField
 			if isReported && !managedfields.Holds(owned, part) {
 				unowned.Insert(part.Copy())
 				return

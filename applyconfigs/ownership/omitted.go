@@ -36,7 +36,8 @@ func (i *Intent) omitted(candidates *fieldpath.Set, live Object, object, merged 
 			}
 		})
 	}
-	if empty = empty.Difference(omitted); empty.Empty() {
+	empty = empty.Difference(omitted)
+	if empty.Empty() {
 		return omitted
 	}
 	stored, exact, err := i.kind.stored(merged, live)
@@ -67,7 +68,8 @@ func (k kind) stored(merged *typed.TypedValue, live Object) (stored *typed.Typed
 	content, _ := merged.AsValue().Unstructured().(map[string]any)
 	goType := reflect.TypeOf(live).Elem()
 	if _, isUnstructured := live.(*unstructured.Unstructured); isUnstructured {
-		if goType = scheme.Scheme.AllKnownTypes()[k.gvk]; !isBuiltIn(goType) {
+		goType = scheme.Scheme.AllKnownTypes()[k.gvk]
+		if !isBuiltIn(goType) {
 			// A custom resource stores every value, so only another kind, such as an APIService, lacks an owned empty string.
 			stored, err = k.typed(value.NewValueInterface(Omit(content, func(v any) bool { return v == "" })), typed.AllowDuplicates)
 			return stored, false, err

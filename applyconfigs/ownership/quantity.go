@@ -17,7 +17,8 @@ const (
 // (https://github.com/kubernetes/kubernetes/pull/141306).
 func ParseQuantity(text string) (resource.Quantity, error) {
 	exponent := strings.LastIndexAny(text, "eE")
-	if len(text) > maxQuantity || exponent >= 0 && len(text)-exponent > maxExponent {
+	hasLongExponent := exponent >= 0 && len(text)-exponent > maxExponent
+	if len(text) > maxQuantity || hasLongExponent {
 		return resource.Quantity{}, resource.ErrFormatWrong
 	}
 	return resource.ParseQuantity(text)

@@ -18,7 +18,8 @@ func (i *Intent) Without(conflicts []Conflict) (*Intent, error) {
 		path := conflict.Path
 		if path == nil {
 			var err error
-			if path, err = i.kind.parsePath(conflict.Field); err != nil {
+			path, err = i.kind.parsePath(conflict.Field)
+			if err != nil {
 				return nil, err
 			}
 		}
