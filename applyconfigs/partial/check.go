@@ -109,7 +109,8 @@ func (c *checker) items(path fieldpath.Path, content []any, t *smdschema.List) (
 			continue
 		case t.ElementRelationship == smdschema.Associative && len(t.Keys) > 0:
 			var ok bool
-			if element, ok = c.key(child(path, element), item, t); !ok {
+			element, ok = c.key(child(path, element), item, t)
+			if !ok {
 				continue
 			}
 		case t.ElementRelationship == smdschema.Associative:

@@ -87,7 +87,10 @@ func (n normalizer) fields(v, stored, bare map[string]any, t *smdschema.Map, ref
 // distinguishesEmpty reports whether the Go type distinguishes an empty value of the named field from an unset field.
 func distinguishesEmpty(stored, bare map[string]any, name string) bool {
 	without, always := bare[name]
-	return (!always || !ownership.IsEmpty(without)) && !reflect.DeepEqual(stored[name], without)
+	if always && ownership.IsEmpty(without) {
+		return false
+	}
+	return !reflect.DeepEqual(stored[name], without)
 }
 
 // keepsEmptyValue reports whether the named field, which is empty, must be kept according to emptyValues.
@@ -109,7 +112,11 @@ func (n normalizer) item(v, stored, bare any, t *smdschema.List) any {
 	written, _ := v.(map[string]any)
 	element, _ := n.schema.Resolve(t.ElementType)
 	for _, name := range t.Keys {
-		if key := written[name]; key != nil && (!ownership.IsEmpty(key) || keyDefault(element, name) == nil) {
+		key := written[name]
+		if key == nil {
+			continue
+		}
+		if !ownership.IsEmpty(key) || keyDefault(element, name) == nil {
 			fields[name] = key
 		}
 	}

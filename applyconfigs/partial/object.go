@@ -90,7 +90,8 @@ func normalize(empty *typed.TypedValue, kind Kind, root string, content any) (an
 		}
 		bare := stored
 		if rest := ownership.Omit(content, ownership.IsEmpty); !reflect.DeepEqual(rest, content) {
-			if bare, err = decode(kind, root, rest); err != nil {
+			bare, err = decode(kind, root, rest)
+			if err != nil {
 				return nil, err
 			}
 		}
