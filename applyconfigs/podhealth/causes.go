@@ -23,7 +23,10 @@ const maxName = 256
 // explain adds the cause to the finding about a container that is not ready. The exit may be nil.
 func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, now time.Time) {
 	set := func(r rank, format string, args ...any) { f.rank, f.Summary = r, c.summary(format, args...) }
-	switch waiting, isRunning := c.waitingReason(), c.State.Running != nil; {
+	waiting := c.waitingReason()
+	isRunning := c.State.Running != nil
+	hasStopped := c.State.Terminated != nil || waiting == crashLoopBackOff
+	switch {
 	case waiting == "ErrImagePull", waiting == "ImagePullBackOff", waiting == "RegistryUnavailable", waiting == "SignatureValidationFailed":
 		set(cannotPull, "cannot pull its image (ImagePullBackOff). Check the name and tag of the image, and the pull secrets")
 	case waiting == "InvalidImageName", waiting == "ErrImageNeverPull":
@@ -39,16 +42,18 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 		set(hookFails, "is stopped because its postStart hook fails (PostStartHookError). Check the hook, whose error kubectl describe pod shows")
 		f.Exit = exit
 	case waiting == "PodInitializing" && c.isQueued:
+		// The init container that it waits for has the cause.
 	case waiting != "CreateContainerError" && c.keepsExiting(exit, now):
 		c.explainExit(f, exit)
 		f.Exit = exit
 	case waiting == "ContainerCreating", waiting == "PodInitializing":
 		set(starting, "is still being created (ContainerCreating). kubectl application status shows the Event with the cause")
-	case exit != nil && (c.State.Terminated != nil || waiting == crashLoopBackOff):
+	case exit != nil && hasStopped:
 		set(starting, "has stopped and waits for its restart. Check the node if that lasts")
 	case waiting != "":
 		set(cannotStart, "cannot start (%s). kubectl application status shows the details", printable.Line(waiting, maxName))
 	case isRunning && !c.runsOnce && hasJustStarted(c.State.Running, now):
+		// It is too early to expect readiness.
 	case isRunning && !c.runsOnce:
 		set(unready, "runs, but %s. Check the probe and the container's log", phraseProbeFails)
 	case isRunning && c.hasQueue:
@@ -59,7 +64,8 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 // explainExit adds the cause to the finding about a crash loop, or about a first exit that may begin one.
 func (c *container) explainExit(f *Finding, exit *corev1.ContainerStateTerminated) {
 	if exit.Reason == oomKilled {
-		f.rank, f.Summary = outOfMemory, c.summary("runs out of memory (OOMKilled). Raise its memory limit")
+		f.rank = outOfMemory
+		f.Summary = c.summary("runs out of memory (OOMKilled). Raise its memory limit")
 		return
 	}
 	advice := "Read its log with kubectl logs --previous"

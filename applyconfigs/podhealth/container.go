@@ -39,11 +39,18 @@ func containersOf(pod *corev1.Pod) (all []container) {
 		status := &pod.Status.InitContainerStatuses[i]
 		c := container{ContainerStatus: status, spec: specOf(pod.Spec.InitContainers, status.Name), isQueued: isQueued}
 		// Only a sidecar runs beside the regular containers.
-		isSidecar := ptr.Deref(c.spec.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways || hasStarted && c.State.Running != nil
+		runsBesideContainers := hasStarted && c.State.Running != nil
+		isSidecar := runsBesideContainers || ptr.Deref(c.spec.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways
 		c.runsOnce = !isSidecar
-		isDone := c.hasCompleted() || isSidecar && (c.Ready || ptr.Deref(c.Started, false))
+
+		// The next container waits until an init container has completed, or until a sidecar has started.
+		isDone := c.hasCompleted()
+		if isSidecar {
+			isDone = c.Ready || ptr.Deref(c.Started, false)
+		}
 		c.hasQueue = !isDone && len(pod.Status.ContainerStatuses) > 0
-		all, isQueued = append(all, c), isQueued || !isDone
+		all = append(all, c)
+		isQueued = isQueued || !isDone
 	}
 	for i := range pod.Status.ContainerStatuses {
 		status := &pod.Status.ContainerStatuses[i]
@@ -70,7 +77,9 @@ func (c *container) inspect(now time.Time) Finding {
 	exit := c.recentExit(now)
 	switch {
 	case c.hasCompleted():
+	// An init container has done its work.
 	case c.Ready && c.State.Running != nil:
+		// A ready container may be between two exits.
 		if exit != nil && !isLost(exit) && !isStartError(exit) {
 			f.Exit = exit
 			if c.keepsExiting(exit, now) {
@@ -84,7 +93,8 @@ func (c *container) inspect(now time.Time) Finding {
 	case !c.Ready:
 		c.explain(&f, exit, now)
 	}
-	f.Failing = !isNormal(f.Reason) && (f.Reason != "" || f.rank > starting)
+	hasCause := f.Reason != "" || f.rank > starting
+	f.Failing = hasCause && !isNormal(f.Reason)
 	return f
 }
 
@@ -162,5 +172,8 @@ func isLost(exit *corev1.ContainerStateTerminated) bool {
 
 // isStartError reports whether the runtime could not start the container's process, which therefore has no log.
 func isStartError(exit *corev1.ContainerStateTerminated) bool {
-	return exit != nil && (exit.Reason == "StartError" || exit.Reason == "ContainerCannotRun")
+	if exit == nil {
+		return false
+	}
+	return exit.Reason == "StartError" || exit.Reason == "ContainerCannotRun"
 }

@@ -82,10 +82,14 @@ func Inspect(pod *corev1.Pod, now time.Time) []Finding {
 	}
 	findings = slices.Concat(findings, []Finding{phase}, ofReadinessGates(pod, now), ofNode(pod))
 
+	// The findings with a Reason come first. A pod that has ended is replaced, so it explains no problem.
 	var named, unnamed []Finding
 	for _, f := range findings {
 		if hasEnded {
-			f.rank, f.Summary, f.Exit, f.SuspectsHook = none, "", nil, false
+			f.rank = none
+			f.Summary = ""
+			f.Exit = nil
+			f.SuspectsHook = false
 		}
 		if f.Reason != "" {
 			named = append(named, f)

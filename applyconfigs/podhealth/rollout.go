@@ -53,26 +53,31 @@ func RolloutOf(d *appsv1.Deployment) Rollout {
 		// The Deployment controller observes a generation only after it has created its ReplicaSet. The rest of the
 		// status is outdated.
 		if rejectedReplicaSet != nil {
-			r.Reason, r.Rejection = v1alpha1.ReasonReplicaFailure, rejectedReplicaSet
+			r.Reason = v1alpha1.ReasonReplicaFailure
+			r.Rejection = rejectedReplicaSet
 		}
 		return r
 	}
 
-	status, replicas := &d.Status, ptr.Deref(d.Spec.Replicas, 1)
+	status := &d.Status
+	replicas := ptr.Deref(d.Spec.Replicas, 1)
 	hasOldPods := status.Replicas > status.UpdatedReplicas
 	r.Step = stepOf(status, replicas)
 	r.Replaced = status.UpdatedReplicas >= replicas && !hasOldPods
 	r.Complete = r.Step == stepRolledOut || r.Step == PhraseScaledToZero
-	r.Paused = d.Spec.Paused && replicas > 0 && (hasOldPods || status.UpdatedReplicas == 0)
+	needsNewPods := hasOldPods || status.UpdatedReplicas == 0
+	r.Paused = d.Spec.Paused && replicas > 0 && needsNewPods
 
 	switch rejection := cmp.Or(rejectedReplicaSet, rejectedPods(d)); {
 	case r.Paused: // a paused Deployment keeps its failure conditions even after their cause is corrected
 	case progressing(d, "ProgressDeadlineExceeded") != nil:
-		r.Reason, r.Rejection = v1alpha1.ReasonProgressDeadlineExceeded, rejection
+		r.Reason = v1alpha1.ReasonProgressDeadlineExceeded
+		r.Rejection = rejection
 	case r.Complete:
 		r.Reason = v1alpha1.ReasonRolledOut
 	case rejection != nil:
-		r.Reason, r.Rejection = v1alpha1.ReasonReplicaFailure, rejection
+		r.Reason = v1alpha1.ReasonReplicaFailure
+		r.Rejection = rejection
 	}
 	return r
 }
