@@ -60,7 +60,8 @@ func hasNewPod(d *appsv1.Deployment) bool {
 
 // hasOldPods reports whether pods of an earlier template may be serving.
 func hasOldPods(d *appsv1.Deployment) bool {
-	return d.Status.ReadyReplicas > 0 && (d.Status.ObservedGeneration < d.Generation || d.Status.Replicas > d.Status.UpdatedReplicas)
+	isRollingOut := d.Status.ObservedGeneration < d.Generation || d.Status.Replicas > d.Status.UpdatedReplicas
+	return isRollingOut && d.Status.ReadyReplicas > 0
 }
 
 // Bridge returns the Service to apply during a rollout, in place of the desired one, so that its ports keep their
@@ -114,7 +115,8 @@ var portsPath = fieldpath.MakePathOrDie("spec", "ports")
 // setTarget sets the targetPort of a port in an unstructured Service.
 func setTarget(port any, target intstr.IntOrString) {
 	item, _ := port.(map[string]any)
-	if item["targetPort"] = int64(target.IntVal); target.Type == intstr.String {
+	item["targetPort"] = int64(target.IntVal)
+	if target.Type == intstr.String {
 		item["targetPort"] = target.StrVal
 	}
 }
@@ -132,8 +134,10 @@ func (r rollout) keepsSelector(live, desired map[string]string) bool {
 		return false
 	case r.hasNewPod:
 		return r.next.match(live) && r.next.match(desired)
+	case r.old == nil:
+		return true
 	default:
-		return r.old == nil || r.old.match(live) && !r.old.match(desired)
+		return r.old.match(live) && !r.old.match(desired)
 	}
 }
 
@@ -150,8 +154,10 @@ func (r rollout) target(live, desired intstr.IntOrString, protocol corev1.Protoc
 	}
 	// Containers need not declare their ports, so the number that the Service targets now is assumed to work.
 	served, reached := r.old.number(live, protocol), r.old.number(desired, protocol)
+	isDeclaredForNewPort := isNew && r.old.declares(number, protocol)
+	numberReachesOldPods := number == served || isDeclaredForNewPort
 	switch {
-	case number != 0 && number != reached && (number == served || isNew && r.old.declares(number, protocol)):
+	case number != 0 && number != reached && numberReachesOldPods:
 		return intstr.FromInt32(number)
 	case served == 0, reached == served, r.canSwitch(served, reached, number, protocol):
 		return desired
@@ -168,8 +174,11 @@ func (r rollout) canSwitch(served, reached, number int32, protocol corev1.Protoc
 		return r.old.declares(reached, anyProtocol)
 	}
 	before, after := r.old.port(reached, protocol), r.next.port(number, protocol)
-	return before != nil && after != nil && reached == number && before.Name == after.Name &&
-		(before.Name != "" || r.next.declares(served, protocol))
+	isSamePort := before != nil && after != nil && reached == number && before.Name == after.Name
+	if !isSamePort {
+		return false
+	}
+	return before.Name != "" || r.next.declares(served, protocol)
 }
 
 func (p *Pods) match(selector map[string]string) bool {
@@ -192,7 +201,8 @@ const anyProtocol corev1.Protocol = ""
 // port returns the declared port with a number and a protocol, or nil.
 func (p *Pods) port(number int32, protocol corev1.Protocol) *corev1.ContainerPort {
 	n := slices.IndexFunc(p.ports, func(port corev1.ContainerPort) bool {
-		return port.ContainerPort == number && (protocol == anyProtocol || protocol == cmp.Or(port.Protocol, corev1.ProtocolTCP))
+		hasProtocol := protocol == anyProtocol || protocol == cmp.Or(port.Protocol, corev1.ProtocolTCP)
+		return port.ContainerPort == number && hasProtocol
 	})
 	if n < 0 {
 		return nil

@@ -52,7 +52,8 @@ func cutOffPort(live *corev1.Service, foreign map[servicePort][]string, pods, ne
 	})
 	for _, port := range live.Spec.Ports {
 		key, target := keyOf(port), targetOf(port)
-		if foreign[key] != nil && isDropped(podPortOf(target, key.protocol), before, after) && (target.Type == intstr.String || moved) {
+		mayStillListen := target.Type != intstr.String && !moved
+		if foreign[key] != nil && isDropped(podPortOf(target, key.protocol), before, after) && !mayStillListen {
 			return fmt.Sprintf("is not updated, because port %d of Service %s, which belongs to %s, targets %s and would not reach the new pods: %s",
 				port.Port, live.Name, strings.Join(slices.Compact(foreign[key]), " and "), target.String(),
 				remedy(pods, next, pods.number(target, key.protocol), key.protocol))

@@ -26,7 +26,9 @@ func reachedPorts(service *corev1.ServiceSpec, pods *corev1.PodTemplateSpec, lis
 	declared, reached := declaredPorts(pods), map[servicePort]bool{}
 	for _, port := range service.Ports {
 		to := podPortOf(targetOf(port), port.Protocol)
-		reached[keyOf(port)] = selects && (to.target.Type == intstr.Int && listens(to) || declared.Has(to))
+		isAssumed := to.target.Type == intstr.Int && listens(to)
+		hasTarget := isAssumed || declared.Has(to)
+		reached[keyOf(port)] = selects && hasTarget
 	}
 	return reached
 }

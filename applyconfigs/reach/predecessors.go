@@ -64,6 +64,8 @@ func (r rollout) replacedTarget(former, port corev1.ServicePort) intstr.IntOrStr
 
 // isMain reports whether a port is the first of its Service, or targets the first port of the pods, which may be nil.
 func isMain(port corev1.ServicePort, all []corev1.ServicePort, pods *Pods) bool {
-	return keyOf(port) == keyOf(all[0]) ||
-		pods != nil && len(pods.ports) > 0 && pods.number(targetOf(port), keyOf(port).protocol) == pods.ports[0].ContainerPort
+	if keyOf(port) == keyOf(all[0]) {
+		return true
+	}
+	return pods != nil && len(pods.ports) > 0 && pods.number(targetOf(port), keyOf(port).protocol) == pods.ports[0].ContainerPort
 }

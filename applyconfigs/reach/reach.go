@@ -109,7 +109,8 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 		return Proceed, err
 	}
 	foreign := foreignPorts(live, desiredService)
-	if deployment.Reason = cutOffPort(live, foreign, podsOf(&pods.Spec.Template), podsOf(&nextPods.Spec.Template)); deployment.Reason != "" {
+	deployment.Reason = cutOffPort(live, foreign, podsOf(&pods.Spec.Template), podsOf(&nextPods.Spec.Template))
+	if deployment.Reason != "" {
 		return Wait, nil
 	}
 	// Containers need not declare their ports. A port that is undeclared now is assumed to work in the new pods too.
@@ -192,7 +193,12 @@ func losesPort(live, next *corev1.Service, pods *corev1.PodTemplateSpec, podsUpd
 	before, after := reachedPorts(&live.Spec, pods, listens), reachedPorts(&next.Spec, pods, listens)
 	fewer := count(after) < count(before)
 	for port, reaches := range after {
-		if reached, existed := before[port]; !reaches && (reached || fewer && !existed) {
+		if reaches {
+			continue
+		}
+		reached, existed := before[port]
+		replacesWorkingPort := fewer && !existed
+		if reached || replacesWorkingPort {
 			return true
 		}
 	}
@@ -249,7 +255,9 @@ var templatePath = fieldpath.MakePathOrDie("spec", "template")
 func ChangesPods(difference ownership.Difference) (changes bool) {
 	difference.Changed.Union(difference.Extra).Iterate(func(path fieldpath.Path) {
 		// A manager that claims a part of a list item also owns its defaulted keys.
-		changes = changes || managedfields.IsWithin(path, templatePath) && !ownership.IsKey(path)
+		if !changes {
+			changes = managedfields.IsWithin(path, templatePath) && !ownership.IsKey(path)
+		}
 	})
 	return changes
 }
@@ -257,8 +265,14 @@ func ChangesPods(difference ownership.Difference) (changes bool) {
 // changesPortsOrLabels reports whether a difference can affect how a Service finds the pods. It saves the merge for nearly all edits.
 func changesPortsOrLabels(difference ownership.Difference) (changes bool) {
 	difference.Changed.Union(difference.Extra).Iterate(func(path fieldpath.Path) {
-		changes = changes || managedfields.IsWithin(path, templatePath) && slices.ContainsFunc(path, func(element fieldpath.PathElement) bool {
-			return element.FieldName != nil && (*element.FieldName == "ports" || *element.FieldName == "labels")
+		if changes || !managedfields.IsWithin(path, templatePath) {
+			return
+		}
+		changes = slices.ContainsFunc(path, func(element fieldpath.PathElement) bool {
+			if element.FieldName == nil {
+				return false
+			}
+			return *element.FieldName == "ports" || *element.FieldName == "labels"
 		})
 	})
 	return changes || difference.Untracked
