@@ -43,8 +43,10 @@ func bounded(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	slices.SortStableFunc(bySize, func(a, b *metav1.ManagedFieldsEntry) int { return sizeOf(a) - sizeOf(b) })
 	remaining := maxDecoded
 	for _, entry := range bySize {
-		switch manager := managedfields.ManagerOf(entry); {
-		case (manager == Status || manager == Finalizer) && sizeOf(entry) <= maxDecoded: // other entries cannot displace these
+		manager := managedfields.ManagerOf(entry)
+		isOwn := manager == Status || manager == Finalizer
+		switch {
+		case isOwn && sizeOf(entry) <= maxDecoded: // other entries cannot displace these
 		case sizeOf(entry) <= remaining:
 			remaining -= sizeOf(entry)
 		default:

@@ -21,7 +21,8 @@ func AddFinalizer(app *v1alpha1.Application) ([]byte, error) {
 // a client cleared managedFields. An apply without the finalizer does not remove it then; use [DropFinalizer].
 func HasPatchedFinalizer(app *v1alpha1.Application) bool {
 	return slices.Contains(app.Finalizers, v1alpha1.Finalizer) && slices.ContainsFunc(app.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
-		return (e.Manager == Finalizer.Name || e.Manager == managedfields.BeforeFirstApply) && e.Operation == metav1.ManagedFieldsOperationUpdate &&
+		mayBeOperator := e.Manager == Finalizer.Name || e.Manager == managedfields.BeforeFirstApply
+		return mayBeOperator && e.Operation == metav1.ManagedFieldsOperationUpdate &&
 			e.FieldsV1 != nil && bytes.Contains(e.FieldsV1.GetRawBytes(), []byte(v1alpha1.Finalizer))
 	})
 }

@@ -22,8 +22,10 @@ func Former(live metav1.Object, names []string) sets.Set[string] {
 	for _, entry := range live.GetManagedFields() {
 		manager := managedfields.ManagerOf(&entry)
 		applied = applied || manager == Operator
-		if manager.Operation == metav1.ManagedFieldsOperationUpdate && manager.Subresource == "" &&
-			(manager.Name == v1alpha1.FieldManager || slices.Contains(names, manager.Name)) {
+		if manager.Operation != metav1.ManagedFieldsOperationUpdate || manager.Subresource != "" {
+			continue
+		}
+		if manager.Name == v1alpha1.FieldManager || slices.Contains(names, manager.Name) {
 			former.Insert(manager.Name)
 		}
 	}

@@ -49,7 +49,8 @@ func IsWiped(app *v1alpha1.Application) bool {
 	has := func(m managedfields.Manager) bool {
 		return slices.ContainsFunc(app.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&e) == m })
 	}
-	return app.Status.ObservedGeneration > 0 && !has(Status) || has(beforeFirstStatusApply)
+	hasLostEntry := app.Status.ObservedGeneration > 0 && !has(Status)
+	return hasLostEntry || has(beforeFirstStatusApply)
 }
 
 // HasAppliedStatus reports whether the operator has applied the status of an Application at the current API version.
@@ -64,7 +65,10 @@ func HasAppliedStatus(app *v1alpha1.Application) bool {
 func HasStatusAlone(app *v1alpha1.Application) bool {
 	for i := range app.ManagedFields {
 		entry := &app.ManagedFields[i]
-		if managedfields.ManagerOf(entry) != Status && (entry.FieldsV1 == nil || bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:status"`))) {
+		if managedfields.ManagerOf(entry) == Status {
+			continue
+		}
+		if entry.FieldsV1 == nil || bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:status"`)) {
 			return false
 		}
 	}
@@ -83,7 +87,14 @@ var beforeFirstStatusApply = managedfields.Manager{
 func OwnStatus(fields *fieldpath.Set) *fieldpath.Set {
 	own := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {
-		if len(path) > 1 && path[0].Equals(statusField) && (!path[1].Equals(conditionsField) || len(path) > 2 && isOwnCondition(path[2])) {
+		if len(path) < 2 || !path[0].Equals(statusField) {
+			return
+		}
+		isOwn := true
+		if path[1].Equals(conditionsField) {
+			isOwn = len(path) > 2 && isOwnCondition(path[2])
+		}
+		if isOwn {
 			own.Insert(path.Copy())
 		}
 	})
