@@ -128,14 +128,16 @@ func (a *Applier) Apply(ctx context.Context, desired runtime.ApplyConfiguration,
 	case o.Owner == nil:
 		return a.apply(ctx, desired, marks, live, o)
 	}
+
+	// With an owner, the object gets an owner reference, and must not belong to another controller.
 	if err := a.checkOwner(o.Owner); err != nil {
 		return Result{Object: live}, err
 	}
 	child, err := a.childOf(o.Owner, desired)
-	if err == nil {
-		err = checkControl(o.Owner, live, o.Adopt)
-	}
 	if err != nil {
+		return Result{Object: live}, fmt.Errorf("%s: %w", identify(child), err)
+	}
+	if err := checkControl(o.Owner, live, o.Adopt); err != nil {
 		return Result{Object: live}, fmt.Errorf("%s: %w", identify(child), err)
 	}
 	return a.apply(ctx, configurationOf(child), marks, live, o)
@@ -147,7 +149,8 @@ func (a *Applier) apply(ctx context.Context, desired runtime.ApplyConfiguration,
 	if err != nil {
 		return Result{Object: live}, err
 	}
-	if a.APIReader != nil && o.Owner != nil && (!exists(live) || metav1.GetControllerOfNoCopy(live) == nil) {
+	createsOrAdopts := !exists(live) || metav1.GetControllerOfNoCopy(live) == nil
+	if createsOrAdopts && a.APIReader != nil && o.Owner != nil {
 		o.BeforeWrite = a.confirmingOwner(o.Owner, o.BeforeWrite)
 	}
 	if m.whole && exists(live) {
@@ -174,7 +177,10 @@ func (a *Applier) applyIntent(ctx context.Context, intent *ownership.Intent, liv
 	case migrated == live:
 		return a.applyPlan(ctx, plan, o)
 	}
-	if plan, err = a.planCall(plan.Desired, migrated, Options{OnConflict: o.OnConflict}); err != nil {
+
+	// The migration has changed the owners of fields, so the first plan is out of date.
+	plan, err = a.planCall(plan.Desired, migrated, Options{OnConflict: o.OnConflict})
+	if err != nil {
 		return Result{Object: migrated}, err
 	}
 	if o.DryRun && !plan.Blocked {
@@ -193,7 +199,8 @@ func (a *Applier) applyPlan(ctx context.Context, plan *Plan, o Options) (_ Resul
 		o.Memo = a.memos.of(plan.Live)
 	}
 	if len(plan.Steps) > 0 {
-		if o.Key, err = keyOf(plan.Desired, o); err != nil {
+		o.Key, err = keyOf(plan.Desired, o)
+		if err != nil {
 			return Result{Object: plan.Live}, err
 		}
 		if result, current := a.Recall(o.Memo, o.Key, plan.Live); current {

@@ -56,9 +56,13 @@ type finding struct{ reason, text string }
 // The message names each object, field and manager, up to about 2 KiB. It quotes no error and no value, and does not depend on the order of
 // the children or on whether they were just written, so an unchanged cluster gives an unchanged condition.
 func (r SetResult) Condition(conditionType string, current []metav1.Condition) *metav1ac.ConditionApplyConfiguration {
-	status, reason, message := metav1.ConditionTrue, reasonApplied, "All children are applied"
-	last, stale := meta.FindStatusCondition(current, conditionType), slices.IndexFunc(r.failures, func(f failure) bool { return isStale(f.err) })
-	switch findings := r.findings(); {
+	status := metav1.ConditionTrue
+	reason := reasonApplied
+	message := "All children are applied"
+	last := meta.FindStatusCondition(current, conditionType)
+	stale := slices.IndexFunc(r.failures, func(f failure) bool { return isStale(f.err) })
+	findings := r.findings()
+	switch {
 	case len(findings) > 0 && findings[0].reason != reasonYielded:
 		status, reason, message = metav1.ConditionFalse, findings[0].reason, summarize(findings)
 	case stale >= 0 && last != nil:
@@ -69,8 +73,12 @@ func (r SetResult) Condition(conditionType string, current []metav1.Condition) *
 	case len(findings) > 0:
 		reason, message = reasonYielded, summarize(findings)+r.describePostponed()
 	case !r.called && len(r.Children) == 0:
-		status, reason, message = metav1.ConditionUnknown, reasonNotApplied, "The children have not been applied"
+		status = metav1.ConditionUnknown
+		reason = reasonNotApplied
+		message = "The children have not been applied"
 	}
+
+	// The transition time changes only with the status.
 	since := metav1.Now().Rfc3339Copy()
 	if last != nil && last.Status == status && !last.LastTransitionTime.IsZero() {
 		since = last.LastTransitionTime
@@ -114,7 +122,8 @@ func (r SetResult) findings() []finding {
 		if f.identity != (identity{}) {
 			text = f.identity.String() + ": " + text
 		}
-		findings, failed[f.identity] = append(findings, finding{reason, text}), true
+		findings = append(findings, finding{reason, text})
+		failed[f.identity] = true
 	}
 	for _, child := range r.Children {
 		var id identity

@@ -71,7 +71,8 @@ func (a *Applier) intentFor(desired runtime.ApplyConfiguration, fields []fieldpa
 	if err != nil || len(fields) == 0 {
 		return intent, err
 	}
-	if fields, err = createonly.Resolve(intent, fields); err != nil {
+	fields, err = createonly.Resolve(intent, fields)
+	if err != nil {
 		return nil, invalidError{err}
 	}
 	if !exists(live) {
@@ -81,10 +82,16 @@ func (a *Applier) intentFor(desired runtime.ApplyConfiguration, fields []fieldpa
 		return nil, err
 	}
 	substituted, err := createonly.Substitute(a.types(), intent, fields, live, o.FormerManagers)
-	if err == nil || !a.liveFitsCurrentSchema(intent.GroupVersionKind(), live) {
+	if err == nil {
+		return substituted, nil
+	}
+	if !a.liveFitsCurrentSchema(intent.GroupVersionKind(), live) {
 		return substituted, err
 	}
-	if intent, err = a.Intent(desired); err != nil {
+
+	// The live object has a field that is newer than the intent's schema. Try again with the current one.
+	intent, err = a.Intent(desired)
+	if err != nil {
 		return nil, err
 	}
 	return createonly.Substitute(a.types(), intent, fields, live, o.FormerManagers)
@@ -97,20 +104,11 @@ func (a *Applier) keepObject(ctx context.Context, desired *ownership.Intent, liv
 		return Result{Object: live}, err
 	}
 	o.OneTimeManagers, o.Preserve = nil, nil
-	if o.Owner != nil && (metav1.GetControllerOfNoCopy(live) == nil || !a.ownsReference(o.Owner, live, o.FormerManagers)) {
-		reference := &unstructured.Unstructured{}
-		reference.SetGroupVersionKind(desired.GroupVersionKind())
-		reference.SetNamespace(live.GetNamespace())
-		reference.SetName(live.GetName())
-		reference.SetOwnerReferences([]metav1.OwnerReference{*metav1.GetControllerOfNoCopy(desired.Object())})
-		intent, err := a.Intent(configurationOf(reference))
-		if err == nil {
-			intent, err = createonly.WithOwned(intent, live, o.FormerManagers)
+	if o.Owner != nil {
+		hasReference := metav1.GetControllerOfNoCopy(live) != nil && a.ownsReference(o.Owner, live, o.FormerManagers)
+		if !hasReference {
+			return a.applyOwnerReference(ctx, desired, live, o)
 		}
-		if err != nil {
-			return Result{Object: live}, err
-		}
-		return a.applyIntent(ctx, intent, live, o)
 	}
 	migrated, _, err := a.migrate(ctx, desired, live, o, desired.Fields())
 	switch {
@@ -120,4 +118,22 @@ func (a *Applier) keepObject(ctx context.Context, desired *ownership.Intent, liv
 		return Result{Action: Configured, Object: migrated, Remaining: ownership.UpToDate()}, nil
 	}
 	return Result{Action: Unchanged, Object: live, Remaining: ownership.UpToDate()}, nil
+}
+
+// applyOwnerReference applies the desired controller reference, together with the live values of the fields that the Applier owns.
+func (a *Applier) applyOwnerReference(ctx context.Context, desired *ownership.Intent, live client.Object, o Options) (Result, error) {
+	reference := &unstructured.Unstructured{}
+	reference.SetGroupVersionKind(desired.GroupVersionKind())
+	reference.SetNamespace(live.GetNamespace())
+	reference.SetName(live.GetName())
+	reference.SetOwnerReferences([]metav1.OwnerReference{*metav1.GetControllerOfNoCopy(desired.Object())})
+	intent, err := a.Intent(configurationOf(reference))
+	if err != nil {
+		return Result{Object: live}, err
+	}
+	intent, err = createonly.WithOwned(intent, live, o.FormerManagers)
+	if err != nil {
+		return Result{Object: live}, err
+	}
+	return a.applyIntent(ctx, intent, live, o)
 }

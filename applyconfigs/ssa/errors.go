@@ -45,8 +45,10 @@ func staleAsConflict(err error, existed bool) error {
 		return err
 	}
 	details := rejection.Status().Details
-	if existed && apierrors.IsNotFound(err) || !existed && apierrors.IsAlreadyExists(err) ||
-		existed && apierrors.IsInvalid(err) && details != nil && slices.ContainsFunc(details.Causes, isOfReplacedObject) {
+	wasCreated := !existed && apierrors.IsAlreadyExists(err)
+	wasDeleted := existed && apierrors.IsNotFound(err)
+	wasReplaced := existed && apierrors.IsInvalid(err) && details != nil && slices.ContainsFunc(details.Causes, isOfReplacedObject)
+	if wasCreated || wasDeleted || wasReplaced {
 		return staleError{err}
 	}
 	return err
@@ -94,14 +96,18 @@ var (
 
 // immutableFields returns the causes of a rejection that concern immutable fields.
 func immutableFields(status metav1.Status) (causes []metav1.StatusCause) {
+	if status.Reason != metav1.StatusReasonInvalid || status.Details == nil {
+		return nil
+	}
 	// The UID is immutable too, but a rejected UID means that the live object was out of date.
-	if status.Reason != metav1.StatusReasonInvalid || status.Details == nil ||
-		slices.ContainsFunc(status.Details.Causes, func(c metav1.StatusCause) bool { return c.Field == "metadata.uid" }) {
+	if slices.ContainsFunc(status.Details.Causes, isOfReplacedObject) {
 		return nil
 	}
 	for _, cause := range status.Details.Causes {
-		if (cause.Type == metav1.CauseTypeFieldValueInvalid || cause.Type == metav1.CauseTypeForbidden) &&
-			immutableMessage.MatchString(quotedText.ReplaceAllString(cause.Message, "")) {
+		if cause.Type != metav1.CauseTypeFieldValueInvalid && cause.Type != metav1.CauseTypeForbidden {
+			continue
+		}
+		if immutableMessage.MatchString(quotedText.ReplaceAllString(cause.Message, "")) {
 			causes = append(causes, cause)
 		}
 	}

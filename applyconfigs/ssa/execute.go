@@ -22,12 +22,15 @@ const maxReplans = 3
 // Execute sends the steps of a plan. If the API server rejects one because of fields that the plan could not know about, Execute plans
 // again: fields of other managers become conflicts, and an unowned duplicate of a desired list item is replaced.
 func (a *Applier) Execute(ctx context.Context, plan *Plan, o Options) (Result, error) {
-	before, options := plan.Live, planner.Options{Types: a.types(), Yield: o.OnConflict == Yield}
+	before := plan.Live
+	options := planner.Options{Types: a.types(), Yield: o.OnConflict == Yield}
 	for replans := 0; ; replans++ {
 		object, rejected, err := a.sendSteps(ctx, plan, o)
 		if err == nil {
 			return a.conclude(plan, before, object, o)
 		}
+
+		// Find the live fields behind the rejection. Unless they explain all of it, another plan would fail too.
 		found, complete := a.diagnose(plan, rejected, object, err)
 		failed := Result{Object: object, Conflicts: ownership.SortConflicts(append(planner.Conflicts(found), plan.Conflicts...))}
 		if !complete {
@@ -36,6 +39,8 @@ func (a *Applier) Execute(ctx context.Context, plan *Plan, o Options) (Result, e
 			}
 			return failed, err
 		}
+
+		// Plan again with those fields.
 		options.Known = append(options.Known, found...)
 		next, planErr := planner.Replan(plan, object, options)
 		switch {
@@ -55,12 +60,16 @@ func (a *Applier) Execute(ctx context.Context, plan *Plan, o Options) (Result, e
 func (a *Applier) sendSteps(ctx context.Context, plan *Plan, o Options) (client.Object, *ownership.Intent, error) {
 	var object client.Object = plan.Live
 	for n, step := range plan.Steps {
-		if n > 0 && (o.DryRun || isApplied(step, object)) {
+		if n > 0 && o.DryRun {
+			break // the later steps build on the first one, which was not stored
+		}
+		if n > 0 && isApplied(step, object) {
 			continue
 		}
 		if o.Preserve != nil && step.Manager() == a.manager() {
 			var err error
-			if step, err = step.WithLive(object, o.Preserve); err != nil {
+			step, err = step.WithLive(object, o.Preserve)
+			if err != nil {
 				return object, nil, err
 			}
 		}
@@ -125,7 +134,8 @@ func (a *Applier) diagnose(plan *Plan, step *ownership.Intent, live client.Objec
 	})
 	switch {
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		if found = planner.ReportedConflicts(plan, a.types(), causes); found == nil {
+		found = planner.ReportedConflicts(plan, a.types(), causes)
+		if found == nil {
 			found = planner.DiagnoseConflict(step, live, causes)
 		}
 		return found, len(found) > 0
@@ -142,21 +152,30 @@ func isOfReplacedObject(cause metav1.StatusCause) bool { return cause.Field == "
 // conclude returns the result of a plan whose steps have all succeeded, and stores it in the memo.
 func (a *Applier) conclude(plan *Plan, before, object client.Object, o Options) (result Result, err error) {
 	result = Result{Action: a.actionOf(before, object), Object: object, Conflicts: plan.Conflicts, Remaining: ownership.UpToDate()}
-	if o.DryRun && result.Action == Unchanged && object != before && (planner.IsCondensed(plan) || a.Digest(object) != a.Digest(before)) {
-		result.Action = Configured // a dry run does not advance the resourceVersion
+	// A dry run does not advance the resourceVersion, so only the content shows a change.
+	if o.DryRun && result.Action == Unchanged && object != before {
+		if planner.IsCondensed(plan) || a.Digest(object) != a.Digest(before) {
+			result.Action = Configured
+		}
 	}
+
 	switch {
 	case plan.Blocked:
 		result.Action = Blocked
 	case o.Memo == nil:
+		// Only a memo needs the remaining difference.
 	case len(plan.Steps) == 0:
-		result.Remaining, result.Exact = plan.Difference, plan.Fits && plan.Target == plan.Desired
+		result.Remaining = plan.Difference
+		result.Exact = plan.Fits && plan.Target == plan.Desired
 	default:
-		if result.Exact = plan.Desired.Fits(object); !result.Exact {
+		result.Exact = plan.Desired.Fits(object)
+		if !result.Exact {
 			result.Remaining, err = plan.Remaining(object)
 		}
 	}
-	if err == nil && o.Memo != nil && o.Key != "" && (!o.DryRun || len(plan.Steps) == 0) {
+
+	isStored := !o.DryRun || len(plan.Steps) == 0
+	if err == nil && isStored && o.Memo != nil && o.Key != "" {
 		a.remember(o.Memo, o.Key, plan, result)
 	}
 	return result, err

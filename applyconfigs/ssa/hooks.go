@@ -21,7 +21,8 @@ func (a *Applier) withHooks(ctx context.Context, kind schema.GroupVersionKind, l
 		object.SetName(live.GetName())
 		// The step has no fields, so it needs no schema, which the Applier may lack for a kind that it only prunes.
 		var err error
-		if step, err = ownership.NewIntent(apimanagedfields.NewDeducedTypeConverter(), a.manager(), object); err != nil {
+		step, err = ownership.NewIntent(apimanagedfields.NewDeducedTypeConverter(), a.manager(), object)
+		if err != nil {
 			return err
 		}
 	}

@@ -51,7 +51,10 @@ func (a *Applier) Recall(memo *Memo, key string, live client.Object) (result Res
 	if memo.remaining != nil {
 		result.Remaining = *memo.remaining
 	}
-	return result, (memo.version == "" || memo.version == live.GetResourceVersion()) && memo.live == a.digest(live, memo.metadata)
+	if memo.version != "" && memo.version != live.GetResourceVersion() {
+		return result, false
+	}
+	return result, memo.live == a.digest(live, memo.metadata)
 }
 
 // remember stores a result. An apply is idempotent, so repeating it on its own result would change nothing.
@@ -70,8 +73,11 @@ func (a *Applier) remember(memo *Memo, key string, plan *Plan, result Result) {
 	if result.Exact {
 		memo.metadata = metadataKeys(plan.Desired)
 	}
+
+	// Without managedFields, only the resourceVersion shows a change of ownership.
 	object := result.Object
-	if planner.IsUnverified(plan) || result.Action == Created && len(object.GetManagedFields()) == 0 {
+	isCreatedWithoutOwners := result.Action == Created && len(object.GetManagedFields()) == 0
+	if planner.IsUnverified(plan) || isCreatedWithoutOwners {
 		memo.version = object.GetResourceVersion()
 	}
 	if planner.IsUnverified(plan) && len(plan.Live.GetManagedFields()) == 0 { // the next live object comes from the same cache
@@ -83,7 +89,8 @@ func (a *Applier) remember(memo *Memo, key string, plan *Plan, result Result) {
 
 // metadataKeys returns the keys of the desired labels and annotations. The result is never nil.
 func metadataKeys(desired *ownership.Intent) []string {
-	keys, metadata := []string{}, desired.Fields().WithPrefix(fieldpath.FieldNameElement("metadata"))
+	keys := []string{}
+	metadata := desired.Fields().WithPrefix(fieldpath.FieldNameElement("metadata"))
 	for _, field := range []string{"labels", "annotations"} {
 		metadata.WithPrefix(fieldpath.FieldNameElement(field)).Members.Iterate(func(key fieldpath.PathElement) { keys = append(keys, *key.FieldName) })
 	}

@@ -30,13 +30,15 @@ func (a *Applier) Migrate(
 func (a *Applier) migrate(
 	ctx context.Context, desired *ownership.Intent, live client.Object, o Options, wanted *fieldpath.Set,
 ) (latest client.Object, dropped managedfields.Entries, err error) {
-	var entries []metav1.ManagedFieldsEntry
-	switch {
-	case !exists(live):
+	if !exists(live) {
 		return live, nil, nil
-	case wanted == nil:
+	}
+
+	// Merge the entries of the former managers into the Applier's.
+	var entries []metav1.ManagedFieldsEntry
+	if wanted == nil {
 		entries, err = takeover.Fold(live, o.FormerManagers, a.manager())
-	default:
+	} else {
 		entries, err = takeover.FoldExceptFinalizers(live, o.FormerManagers, a.manager(), wanted)
 	}
 	if entries != nil {
@@ -45,10 +47,14 @@ func (a *Applier) migrate(
 	if err != nil {
 		return live, nil, err
 	}
-	if entries, dropped, err = a.withoutOneTimeClaims(desired, live, o.OneTimeManagers); err != nil || len(dropped) == 0 {
+
+	// Remove the claims of one-time managers on the values that are desired anyway.
+	entries, dropped, err = a.withoutOneTimeClaims(desired, live, o.OneTimeManagers)
+	if err != nil || len(dropped) == 0 {
 		return live, nil, err
 	}
-	if live, err = a.patchEntries(ctx, desired, live, entries, takeover.SetEntries, o); err != nil {
+	live, err = a.patchEntries(ctx, desired, live, entries, takeover.SetEntries, o)
+	if err != nil {
 		return live, nil, err
 	}
 	return live, dropped, nil

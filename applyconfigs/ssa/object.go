@@ -46,7 +46,9 @@ import (
 //   - A status, even for a kind without the status subresource.
 //   - A string that is not valid UTF-8, except in the stringData of a Secret. Invalid bytes become U+FFFD.
 func FromObject(scheme *runtime.Scheme, object client.Object) (runtime.ApplyConfiguration, error) {
-	if v := reflect.ValueOf(object); object == nil || v.Kind() == reflect.Pointer && v.IsNil() {
+	v := reflect.ValueOf(object)
+	isNilPointer := v.Kind() == reflect.Pointer && v.IsNil()
+	if object == nil || isNilPointer {
 		return nil, nil
 	}
 	if scheme == nil {
@@ -149,6 +151,7 @@ func dropUnset(v reflect.Value, content any) {
 	}
 	switch layout := layoutOf(v.Type()); {
 	case layout.encodesItself:
+		// Its JSON does not follow its Go fields, so it stays as it is.
 	case v.Kind() == reflect.Struct:
 		dropUnsetFields(v, layout.fields, members)
 	case v.Kind() == reflect.Map:
@@ -174,7 +177,8 @@ func dropUnsetFields(v reflect.Value, fields map[string]jsonField, members map[s
 		if layoutOf(value.Type()).encodesItself {
 			isUnset = value.IsZero()
 		}
-		if member == nil || field.omitEmpty && value.Kind() == reflect.Struct && isUnset {
+		isOmitted := field.omitEmpty && value.Kind() == reflect.Struct && isUnset
+		if member == nil || isOmitted {
 			delete(members, name)
 		}
 	}
@@ -192,6 +196,7 @@ func dropUnsetEntries(v reflect.Value, members map[string]any) {
 		}
 		switch member, found := members[name]; {
 		case !found:
+			// The key has an encoding of its own, so its member cannot be identified.
 		case member != nil:
 			dropUnset(value, member)
 		case element == reflect.TypeFor[[]byte]():
@@ -221,7 +226,8 @@ func layoutOf(t reflect.Type) *jsonLayout {
 	if known, found := layouts.Load(t); found {
 		return known.(*jsonLayout)
 	}
-	pointer, layout := reflect.PointerTo(t), &jsonLayout{fields: map[string]jsonField{}}
+	pointer := reflect.PointerTo(t)
+	layout := &jsonLayout{fields: map[string]jsonField{}}
 	layout.encodesItself = pointer.Implements(reflect.TypeFor[json.Marshaler]()) || pointer.Implements(reflect.TypeFor[encoding.TextMarshaler]())
 	if t.Kind() == reflect.Struct {
 		layout.addFields(nil, t)
@@ -233,12 +239,15 @@ func layoutOf(t reflect.Type) *jsonLayout {
 // addFields adds the fields of the last of the nested structs, which is at the given index. A field hides deeper ones of its name.
 func (l *jsonLayout) addFields(at []int, nested ...reflect.Type) {
 	for field := range nested[len(nested)-1].Fields() {
-		tag, index, inner := field.Tag.Get("json"), slices.Concat(at, field.Index), field.Type
+		tag := field.Tag.Get("json")
+		index := slices.Concat(at, field.Index)
+		inner := field.Type
 		options := strings.Split(tag, ",")
 		if inner.Kind() == reflect.Pointer {
 			inner = inner.Elem()
 		}
-		name, embedded := options[0], field.Anonymous && inner.Kind() == reflect.Struct
+		name := options[0]
+		embedded := field.Anonymous && inner.Kind() == reflect.Struct
 		switch {
 		case tag == "-", !field.IsExported() && !embedded:
 			continue

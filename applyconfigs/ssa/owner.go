@@ -42,12 +42,15 @@ func (a *Applier) childOf(owner client.Object, desired runtime.ApplyConfiguratio
 		return child, invalidError{errors.New("the apply configuration is nil")}
 	}
 	var err error
-	if child.Object, err = ownership.ToContent(desired); err != nil {
+	child.Object, err = ownership.ToContent(desired)
+	if err != nil {
 		return child, invalidError{err}
 	}
 	if child.GetAPIVersion() == "" || child.GetKind() == "" || child.GetName() == "" {
 		return child, invalidError{errors.New("the apply configuration needs apiVersion, kind and metadata.name")}
 	}
+
+	// Default the namespace to that of the owner.
 	namespaced, err := a.Client.IsObjectNamespaced(child)
 	switch {
 	case meta.IsNoMatchError(err):
@@ -60,6 +63,7 @@ func (a *Applier) childOf(owner client.Object, desired runtime.ApplyConfiguratio
 	case !namespaced:
 		child.SetNamespace("")
 	case child.GetNamespace() != "":
+		// The configuration names its namespace.
 	case owner.GetNamespace() == "":
 		return child, invalidError{errors.New("the owner is cluster-scoped, so the apply configuration needs metadata.namespace")}
 	default:
@@ -74,8 +78,14 @@ func (a *Applier) childOf(owner client.Object, desired runtime.ApplyConfiguratio
 // isAbsent reports whether a configuration is nil, a nil pointer, or made from a nil unstructured object.
 func isAbsent(desired runtime.ApplyConfiguration) bool {
 	v := reflect.ValueOf(desired)
+	if v.Kind() != reflect.Pointer {
+		return desired == nil
+	}
+	if v.IsNil() {
+		return true
+	}
 	_, isUnstructured := desired.(runtime.Unstructured)
-	return desired == nil || v.Kind() == reflect.Pointer && (v.IsNil() || isUnstructured && v.Elem().IsZero())
+	return isUnstructured && v.Elem().IsZero()
 }
 
 // configuration is unstructured content as an apply configuration. It converts faster than the result of
@@ -129,10 +139,12 @@ func (a *Applier) confirmingOwner(owner client.Object, hook func(context.Context
 		}
 		current := reflect.New(reflect.TypeOf(owner).Elem()).Interface().(client.Object)
 		current.GetObjectKind().SetGroupVersionKind(owner.GetObjectKind().GroupVersionKind())
-		switch err := a.APIReader.Get(ctx, client.ObjectKeyFromObject(owner), current); {
-		case err != nil && !apierrors.IsNotFound(err):
+		err := a.APIReader.Get(ctx, client.ObjectKeyFromObject(owner), current)
+		if client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("confirming the owner through Applier.APIReader: %w", err)
-		case err != nil, current.GetUID() != owner.GetUID(), !current.GetDeletionTimestamp().IsZero():
+		}
+		isGone := apierrors.IsNotFound(err) || current.GetUID() != owner.GetUID()
+		if isGone || !current.GetDeletionTimestamp().IsZero() {
 			return errOwnerTerminating
 		}
 		confirmed = true
@@ -176,6 +188,7 @@ func (i identity) String() string {
 	}
 	switch {
 	case i.key.Name == "":
+		// The identity stands for the whole kind.
 	case i.key.Namespace == "":
 		text += " " + i.key.Name
 	default:

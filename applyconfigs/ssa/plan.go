@@ -27,11 +27,13 @@ func (a *Applier) Intent(desired runtime.ApplyConfiguration) (*ownership.Intent,
 	}
 	intent, err := ownership.NewIntent(a.types(), a.manager(), desired)
 	if err != nil {
-		if intent, err = a.retryIntent(desired, err); err != nil {
+		intent, err = a.retryIntent(desired, err)
+		if err != nil {
 			return nil, err
 		}
 	}
-	if intent, err = planner.Normalize(a.types(), intent); err != nil {
+	intent, err = planner.Normalize(a.types(), intent)
+	if err != nil {
 		return nil, err
 	}
 	return intent.AfterNulls(), nil
@@ -84,10 +86,13 @@ func (a *Applier) planCall(desired *ownership.Intent, live client.Object, o Opti
 	if err == nil || !exists(live) {
 		return plan, err
 	}
+
+	// The live object may have a field that is newer than the intent's schema. If so, try again with the current one.
 	if !a.liveFitsCurrentSchema(desired.GroupVersionKind(), live) {
 		return nil, err
 	}
-	if desired, err = a.Intent(client.ApplyConfigurationFromUnstructured(desired.Object())); err != nil {
+	desired, err = a.Intent(client.ApplyConfigurationFromUnstructured(desired.Object()))
+	if err != nil {
 		return nil, err
 	}
 	return a.plan(desired, live, options)
@@ -105,8 +110,10 @@ func (a *Applier) plan(desired *ownership.Intent, live client.Object, o planner.
 		return plan, err
 	}
 	// A client may supply the namespace, and the API server ignores the namespace of a cluster-scoped object.
-	want, got := client.ObjectKeyFromObject(desired.Object()), client.ObjectKeyFromObject(live)
-	if want.Name != got.Name || want.Namespace != got.Namespace && want.Namespace != "" && got.Namespace != "" {
+	want := client.ObjectKeyFromObject(desired.Object())
+	got := client.ObjectKeyFromObject(live)
+	isOtherNamespace := want.Namespace != got.Namespace && want.Namespace != "" && got.Namespace != ""
+	if want.Name != got.Name || isOtherNamespace {
 		return nil, fmt.Errorf("ssa: the live object is %s %q, but the apply configuration is for %q", desired.Kind(), got, want)
 	}
 	return plan, nil
@@ -132,7 +139,10 @@ func (a *Applier) checkKind(want schema.GroupVersionKind, live client.Object) er
 }
 
 func exists(live client.Object) bool {
-	return live != nil && !reflect.ValueOf(live).IsNil() && (live.GetUID() != "" || live.GetResourceVersion() != "")
+	if live == nil || reflect.ValueOf(live).IsNil() {
+		return false
+	}
+	return live.GetUID() != "" || live.GetResourceVersion() != ""
 }
 
 func (a *Applier) manager() managedfields.Manager {

@@ -29,7 +29,8 @@ func (a *Applier) preview(ctx context.Context, plan *Plan, o Options) (Result, e
 	if err != nil {
 		return failed, err
 	}
-	response, patch := plan.Live.DeepCopyObject().(client.Object), client.RawPatch(types.JSONPatchType, body)
+	response := plan.Live.DeepCopyObject().(client.Object)
+	patch := client.RawPatch(types.JSONPatchType, body)
 	options := client.PatchOptions{FieldManager: a.FieldManager, DryRun: []string{metav1.DryRunAll}, DisableReadYourWritesConsistency: true}
 	if err := a.withHooks(ctx, plan.Target.GroupVersionKind(), plan.Live, Configured, o, func() error {
 		if a.Subresource != "" {
@@ -47,7 +48,8 @@ func (a *Applier) preview(ctx context.Context, plan *Plan, o Options) (Result, e
 func mergeLocally(plan *Plan, o Options) (_ *unstructured.Unstructured, err error) {
 	target := plan.Target
 	if o.Preserve != nil {
-		if target, err = target.WithLive(plan.Live, o.Preserve); err != nil {
+		target, err = target.WithLive(plan.Live, o.Preserve)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -41,16 +41,17 @@ func (a *Applier) Delete(ctx context.Context, owner, live client.Object, options
 func (a *Applier) prune(ctx context.Context, owner client.Object, result *SetResult, o Options) {
 	// The UIDs identify an object that two API groups serve.
 	names, uids := sets.New[identity](), sets.New[types.UID]()
-	handle := func(object client.Object) {
+	markHandled := func(object client.Object) {
 		names.Insert(identify(object))
 		if object.GetUID() != "" {
 			uids.Insert(object.GetUID())
 		}
 	}
 	for _, child := range result.Children {
-		handle(child.Object)
+		markHandled(child.Object)
 	}
-	applied, postpone := *result, slices.ContainsFunc(result.Children, mayUseOldObjects)
+	applied := *result
+	postpone := slices.ContainsFunc(result.Children, mayUseOldObjects)
 	applied.Children = slices.Clip(applied.Children)
 	for _, list := range o.Prune {
 		kind, controlled, err := a.listControlled(ctx, owner, list)
@@ -59,15 +60,16 @@ func (a *Applier) prune(ctx context.Context, owner client.Object, result *SetRes
 			continue
 		}
 		for _, object := range controlled {
-			if names.Has(identity{kind.GroupKind(), client.ObjectKeyFromObject(object)}) || uids.Has(object.GetUID()) ||
-				!a.ownsReference(owner, object, o.FormerManagers) {
+			isHandled := names.Has(identity{kind.GroupKind(), client.ObjectKeyFromObject(object)}) || uids.Has(object.GetUID())
+			if isHandled || !a.ownsReference(owner, object, o.FormerManagers) {
 				continue
 			}
 			object = object.DeepCopyObject().(client.Object)
 			object.GetObjectKind().SetGroupVersionKind(kind)
-			handle(object)
+			markHandled(object)
 			switch {
 			case o.Spare != nil && o.Spare(object.DeepCopyObject().(client.Object), applied):
+				// The caller still needs the object.
 			case postpone:
 				result.postponed = append(result.postponed, identify(object))
 			default:
@@ -97,7 +99,8 @@ func (r *SetResult) addDeletion(object client.Object, err error) {
 func (a *Applier) listControlled(
 	ctx context.Context, owner client.Object, of client.ObjectList,
 ) (kind schema.GroupVersionKind, controlled []client.Object, err error) {
-	if kind, err = a.Client.GroupVersionKindFor(of); err != nil {
+	kind, err = a.Client.GroupVersionKindFor(of)
+	if err != nil {
 		return kind, nil, invalidError{err}
 	}
 	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
@@ -110,9 +113,12 @@ func (a *Applier) listControlled(
 		return kind, nil, err
 	}
 	err = meta.EachListItem(list, func(item runtime.Object) error {
+		object, isObject := item.(client.Object)
+		if !isObject || takeover.ControlOf(object, owner) != takeover.Controlled {
+			return nil
+		}
 		// The client ignores the namespace for a cluster-scoped kind, which a namespaced owner cannot control.
-		if object, ok := item.(client.Object); ok && takeover.ControlOf(object, owner) == takeover.Controlled &&
-			(owner.GetNamespace() == "" || object.GetNamespace() == owner.GetNamespace()) {
+		if owner.GetNamespace() == "" || object.GetNamespace() == owner.GetNamespace() {
 			controlled = append(controlled, object)
 		}
 		return nil

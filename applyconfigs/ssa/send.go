@@ -18,44 +18,80 @@ import (
 // send applies one intent to one version of an object, or creates the object if live is nil. Every apply goes through
 // it: under the intent's field manager, and never with force.
 func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent, live client.Object, dryRun bool) (client.Object, error) {
+	response := a.newResponse(plan)
+	config := wire.NewConfiguration(withPreconditions(intent, live), response)
+	owner := client.FieldOwner(intent.Manager().Name)
+	options := applyOptions(dryRun)
+
+	if a.needsPatch(plan, intent, dryRun) {
+		err := a.sendAsPatch(ctx, config, owner, options)
+		return decodeResponse(config, response, err)
+	}
+	if a.Subresource != "" {
+		err := a.sendToSubresource(ctx, config, owner, options)
+		return decodeResponse(config, response, err)
+	}
+
+	err := a.Client.Apply(ctx, config, owner, options)
+	return decodeResponse(config, response, err)
+}
+
+// withPreconditions returns the object of an intent, so that it applies only to the version of live, which may be nil.
+func withPreconditions(intent *ownership.Intent, live client.Object) *unstructured.Unstructured {
 	object := intent.Object()
-	if live != nil {
-		object.SetUID(live.GetUID())
-		object.SetResourceVersion(live.GetResourceVersion())
-	} else {
+	if live == nil {
 		// The API server ignores the resourceVersion when it creates the object. If the object does exist, its resourceVersion
 		// is later than 1, so the apply fails instead of changing it.
 		object.SetResourceVersion("1")
+		return object
 	}
-	response := a.newResponse(plan)
-	config, owner, options := wire.NewConfiguration(object, response), client.FieldOwner(intent.Manager().Name), client.ApplyOptions{}
+	object.SetUID(live.GetUID())
+	object.SetResourceVersion(live.GetResourceVersion())
+	return object
+}
+
+func applyOptions(dryRun bool) *client.ApplyOptions {
+	options := &client.ApplyOptions{}
 	if dryRun {
 		// A dry run has no resourceVersion that a cache could wait for.
 		options.ApplyOptions([]client.ApplyOption{client.DryRunAll, client.DisableReadYourWritesConsistency})
 	}
-	var err error
-	switch {
-	case dryRun && planner.MayBeFake(plan), !a.Client.Scheme().Recognizes(intent.GroupVersionKind()):
-		err = a.sendAsPatch(ctx, config, owner, &options)
-	case a.Subresource != "":
-		err = a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: options})
-	default:
-		err = a.Client.Apply(ctx, config, owner, &options)
+	return options
+}
+
+// decodeResponse returns the result of a request. Client.Apply has already filled the response, but sendAsPatch and the fake
+// client leave its content in the configuration.
+func decodeResponse(config *wire.Configuration, response client.Object, requestErr error) (client.Object, error) {
+	if requestErr != nil {
+		return response, requestErr
 	}
-	if err != nil || response.GetName() != "" {
-		return response, err
+	if response.GetName() != "" {
+		return response, nil
 	}
-	// sendAsPatch and the fake client leave the response in the configuration.
 	if content, isUnstructured := response.(runtime.Unstructured); isUnstructured {
 		content.SetUnstructuredContent(config.Object().Object)
-	} else if err := runtime.DefaultUnstructuredConverter.FromUnstructured(config.Object().Object, response); err != nil {
+		return response, nil
+	}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(config.Object().Object, response); err != nil {
 		return response, fmt.Errorf("decoding the response into %T: %w", response, err)
 	}
 	return response, nil
 }
 
-// sendAsPatch sends the same request as Client.Apply, in the two cases in which that method fails: it cannot encode its options for a
-// kind that the client's scheme does not know, and the fake client's version ignores a dry run and writes.
+func (a *Applier) sendToSubresource(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
+	return a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: *o})
+}
+
+// needsPatch reports whether Client.Apply cannot send a request.
+func (a *Applier) needsPatch(plan *Plan, intent *ownership.Intent, dryRun bool) bool {
+	if dryRun && planner.MayBeFake(plan) {
+		return true // the fake client's Apply ignores a dry run, and writes
+	}
+	// Client.Apply cannot encode its options for a kind that the client's scheme does not know.
+	return !a.Client.Scheme().Recognizes(intent.GroupVersionKind())
+}
+
+// sendAsPatch sends the same request as Client.Apply, as a raw patch.
 // client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
 //
 //nolint:forbidigo // the patch is an apply
@@ -65,7 +101,8 @@ func (a *Applier) sendAsPatch(ctx context.Context, config *wire.Configuration, o
 	if err != nil {
 		return fmt.Errorf("encoding the apply configuration: %w", err)
 	}
-	patch, options := client.RawPatch(types.ApplyPatchType, body), client.PatchOptions{DryRun: o.DryRun}
+	patch := client.RawPatch(types.ApplyPatchType, body)
+	options := client.PatchOptions{DryRun: o.DryRun}
 	options.DisableReadYourWritesConsistency = o.DisableReadYourWritesConsistency
 	if a.Subresource != "" {
 		return a.Client.SubResource(a.Subresource).Patch(ctx, response, patch, owner, &client.SubResourcePatchOptions{PatchOptions: options})

@@ -63,13 +63,17 @@ func (a *Applier) ApplySet(ctx context.Context, owner client.Object, children []
 		child.Object.GetObjectKind().SetGroupVersionKind(m.desired.GroupVersionKind())
 		result.add(child, err)
 	}
-	switch {
-	case len(result.failures) > 0, slices.ContainsFunc(result.Children, func(r Result) bool { return r.Action == Blocked }):
-	case !owner.GetDeletionTimestamp().IsZero():
-		result.failures = []failure{{err: errOwnerTerminating}}
-	default:
-		a.prune(ctx, owner, &result, o)
+
+	// A child that was not applied may still use the objects that have left the set.
+	isBlocked := slices.ContainsFunc(result.Children, func(r Result) bool { return r.Action == Blocked })
+	if len(result.failures) > 0 || isBlocked {
+		return result, result.err()
 	}
+	if !owner.GetDeletionTimestamp().IsZero() {
+		result.failures = []failure{{err: errOwnerTerminating}}
+		return result, result.err()
+	}
+	a.prune(ctx, owner, &result, o)
 	return result, result.err()
 }
 
@@ -77,12 +81,13 @@ func (a *Applier) checkSet(owner client.Object, o Options) error {
 	if err := a.checkOwner(owner); err != nil {
 		return err
 	}
+	isSameOwner := exists(o.Owner) && o.Owner.GetUID() == owner.GetUID() && o.Owner.GetName() == owner.GetName()
 	switch {
 	case a.FieldManager == "":
 		return errors.New("ssa: Applier.FieldManager is empty: set it to the name of the controller")
 	case o.Memo != nil:
 		return errors.New("ssa: a Memo holds the result for one object: remove Options.Memo, and ApplySet uses the memos of the Applier")
-	case o.Owner != nil && (!exists(o.Owner) || o.Owner.GetUID() != owner.GetUID() || o.Owner.GetName() != owner.GetName()):
+	case o.Owner != nil && !isSameOwner:
 		return errors.New("ssa: Options.Owner differs from the owner of the set: remove it")
 	case slices.ContainsFunc(o.Prune, isNilList):
 		return errors.New("ssa: Options.Prune has a nil item: name each kind by an empty list, such as &corev1.ConfigMapList{}")
@@ -98,7 +103,8 @@ type member struct {
 }
 
 func (a *Applier) membersOf(owner client.Object, children []runtime.ApplyConfiguration) []member {
-	members, first := make([]member, 0, len(children)), map[identity]int{}
+	members := make([]member, 0, len(children))
+	first := map[identity]int{}
 	for i, config := range children {
 		if isAbsent(config) {
 			continue
@@ -174,7 +180,8 @@ func (r SetResult) err() error {
 		if !onlyStale && apierrors.IsConflict(f.err) {
 			f.err = errors.New(f.err.Error()) // IsConflict tests only the first API error, and would hide the other failures
 		}
-		if errs[i] = f.err; f.identity != (identity{}) {
+		errs[i] = f.err
+		if f.identity != (identity{}) {
 			errs[i] = fmt.Errorf("%s: %w", f.identity, f.err)
 		}
 	}

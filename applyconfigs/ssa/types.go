@@ -44,7 +44,8 @@ func ServerTypes(config *rest.Config) (apimanagedfields.TypeConverter, error) {
 		return nil, fmt.Errorf("creating the discovery client: %w", err)
 	}
 	types := &serverTypes{server: server.OpenAPIV3(), checks: flowcontrol.NewTokenBucketPassiveRateLimiter(checksPerSecond, checkBurst)}
-	if types.index, err = types.server.Paths(); err != nil {
+	types.index, err = types.server.Paths()
+	if err != nil {
 		return nil, fmt.Errorf("reading the OpenAPI index: %w", err)
 	}
 	return types, nil
@@ -114,7 +115,13 @@ func (s *serverTypes) load(version schema.GroupVersion, known *groupTypes) *grou
 	if version.Group == "" {
 		key = path.Join("api", version.Version)
 	}
-	checked := (known != nil || s.index[key] == nil) && s.refreshIndex()
+
+	// The index may be out of date if it lacks the group, or if the loaded schema did not fit.
+	checked := false
+	if known != nil || s.index[key] == nil {
+		checked = s.refreshIndex()
+	}
+
 	source, next := s.index[key], *cmp.Or(known, &groupTypes{})
 	switch {
 	case source == nil:
