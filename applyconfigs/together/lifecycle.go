@@ -28,7 +28,9 @@ func (s set) checkDeletion(c *Child) string {
 		return ""
 	}
 	// The claim of an autoscaler on the replicas can be dropped only while the autoscaler exists.
-	if deployment := s.byID(desired.DeploymentID); c.Row.Scaler != nil && deployment != nil && deployment.isStuck() && setsReplicas(s.app) {
+	deployment := s.byID(desired.DeploymentID)
+	isDeploymentStuck := deployment != nil && deployment.isStuck()
+	if c.Row.Scaler != nil && isDeploymentStuck && setsReplicas(s.app) {
 		return "is not deleted until the Deployment is updated"
 	}
 	if wait := s.waitForValidSpec(); wait != "" {
@@ -47,8 +49,11 @@ func (s set) checkDeletion(c *Child) string {
 // setsReplicas reports whether the spec sets a replica count, directly or in spec.deployment. It reads the spec, because a
 // Deployment that could not be planned has no desired state.
 func setsReplicas(app *v1alpha1.Application) bool {
-	if app.Spec.Replicas != nil || app.Spec.Deployment == nil {
-		return app.Spec.Replicas != nil
+	if app.Spec.Replicas != nil {
+		return true
+	}
+	if app.Spec.Deployment == nil {
+		return false
 	}
 	var partial struct {
 		Spec struct {

@@ -61,6 +61,8 @@ func Plan(in Input) (*Planned, error) {
 	if in.Live != nil && Ignores(in.App, in.Row, in.Live) {
 		in.Live = nil
 	}
+
+	// Decide whether the Application may write the object. An unwanted child is pruned if it is the Application's own.
 	p := &Planned{Verdict: adoption.Verdict{Decision: adoption.Own}, in: in}
 	if in.Live != nil {
 		p.Verdict = adoption.Of(in.Live, in.App)
@@ -69,12 +71,15 @@ func Plan(in Input) (*Planned, error) {
 		p.Prune = in.Intent == nil && in.Live != nil && p.Verdict.Decision == adoption.Own
 		return p, nil
 	}
+
+	// Plan the apply as it will be after the migration of former managers.
 	live, err := in.migrated()
 	if err != nil {
 		return nil, err
 	}
 	options := planner.Options{Types: in.Types, Yield: in.App.Spec.ConflictPolicy == v1alpha1.ConflictYield}
-	if p.Apply, err = planner.New(in.Intent, live, options); err != nil {
+	p.Apply, err = planner.New(in.Intent, live, options)
+	if err != nil {
 		return nil, err
 	}
 	return p, p.Apply.KeepReplicas(in.Types, in.startReplicas())
@@ -84,14 +89,18 @@ func Plan(in Input) (*Planned, error) {
 // a user added the owner reference for garbage collection.
 func Ignores(app *v1alpha1.Application, row *desired.Child, live metav1.Object) bool {
 	isFormer := !slices.Contains(desired.Table, row)
-	return (isFormer || row.IsOptional()) && !row.Wanted(app) && !record.MayBeApplied(live)
+	if !isFormer && !row.IsOptional() {
+		return false
+	}
+	return !row.Wanted(app) && !record.MayBeApplied(live)
 }
 
 // migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
 // and has dropped the claim of a retired autoscaler. It returns the object itself if neither is pending.
 func (in *Input) migrated() (ownership.Object, error) {
 	live := in.Live
-	if live == nil || in.App.Spec.Paused && !in.Resume {
+	isPaused := in.App.Spec.Paused && !in.Resume
+	if live == nil || isPaused {
 		return live, nil
 	}
 	folded, err := takeover.Fold(live, sets.List(record.Former(live, in.LegacyManagers)), record.Operator)
@@ -140,7 +149,10 @@ func (in *Input) startReplicas() int32 {
 // Application was Ready, a 0 may only mean that the Deployment had no pods yet, so it counts as unknown.
 func ReportedReplicas(app *v1alpha1.Application) *int32 {
 	reported := app.Status.DeploymentStatus
-	if reported == nil || reported.Replicas == 0 && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady) {
+	if reported == nil {
+		return nil
+	}
+	if reported.Replicas == 0 && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady) {
 		return nil
 	}
 	return new(reported.Replicas)
@@ -151,12 +163,19 @@ func (p *Planned) Child() Child {
 	c := Child{Row: p.in.Row}
 	switch live, plan := p.in.Live, p.Apply; {
 	case plan != nil:
-		c.Live, c.Desired, c.Steps, c.Difference, c.Conflicts = plan.Live, plan.Desired, plan.Steps, plan.Difference, plan.Conflicts
-		c.Stuck, c.Yielded = plan.Blocked, !plan.Blocked && len(plan.Conflicts) > 0
+		c.Live = plan.Live
+		c.Desired = plan.Desired
+		c.Steps = plan.Steps
+		c.Difference = plan.Difference
+		c.Conflicts = plan.Conflicts
+		c.Stuck = plan.Blocked
+		c.Yielded = !plan.Blocked && len(plan.Conflicts) > 0
 	case live != nil && metav1.IsControlledBy(live, p.in.App):
-		c.Live, c.Stuck = live, !p.Prune
+		c.Live = live
+		c.Stuck = !p.Prune
 	case live != nil:
-		c.Foreign, c.Stuck = live, p.in.Intent != nil
+		c.Foreign = live
+		c.Stuck = p.in.Intent != nil
 	}
 	return c
 }

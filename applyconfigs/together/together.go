@@ -37,10 +37,10 @@ type Child struct {
 // wait is the reason why the child must not be written. It is a sentence without its subject, the child: "is not updated
 // until ...". It is empty if the write may be sent, or if none is pending.
 //
-// followers are the later children whose updates have to pass a dry run before that write. If one fails, mark it as
-// Stuck and check again. A child that waits only for a valid spec still has followers, so that all invalid children can
+// toDryRun are the later children whose updates have to pass a dry run before that write. If one fails, mark it as
+// Stuck and check again. They are also returned for a child that waits only for a valid spec, so that all invalid children can
 // be reported at once.
-func Check(app *v1alpha1.Application, id desired.ID, children []Child) (wait string, followers []desired.ID, err error) {
+func Check(app *v1alpha1.Application, id desired.ID, children []Child) (wait string, toDryRun []desired.ID, err error) {
 	s := set{app: app, children: children}
 	switch c := s.byID(id); {
 	case c == nil || c.isStuck():
@@ -62,7 +62,7 @@ type set struct {
 	children []Child
 }
 
-func (s set) checkApply(c *Child) (wait string, followers []desired.ID, err error) {
+func (s set) checkApply(c *Child) (wait string, toDryRun []desired.ID, err error) {
 	for _, rule := range []func(*Child) (string, error){s.waitForNeeded, s.waitForEntrance, s.waitForEndpoints} {
 		if wait, err := rule(c); wait != "" || err != nil {
 			return wait, nil, err
@@ -73,10 +73,10 @@ func (s set) checkApply(c *Child) (wait string, followers []desired.ID, err erro
 	}
 	for _, later := range s.children[s.index(c.Row.ID)+1:] {
 		if !later.isStuck() && later.Live != nil && len(later.Steps) > 0 {
-			followers = append(followers, later.Row.ID)
+			toDryRun = append(toDryRun, later.Row.ID)
 		}
 	}
-	return s.waitForValidSpec(), followers, nil
+	return s.waitForValidSpec(), toDryRun, nil
 }
 
 // waitForValidSpec holds back updates and deletions while another child may be invalid, so that an invalid spec changes nothing.

@@ -50,7 +50,7 @@ type scenario struct {
 	taken texts
 	// known changes the state of a child before the first check. failures changes it at the child's first request.
 	known, failures changes
-	// waits are the expected reasons, and dryRuns the expected followers of the Deployment.
+	// waits are the expected reasons, and dryRuns the children that need a dry run before the Deployment is written.
 	waits   texts
 	dryRuns []desired.ID
 }
@@ -193,7 +193,7 @@ func TestCheckDecidesWhichChildWaitsForAnother(t *testing.T) {
 					t.Errorf("reasons to wait (-want +got):\n%s", diff)
 				}
 				if !slices.Equal(s.dryRuns, dryRuns) {
-					t.Errorf("the followers of the Deployment are %v, want %v", dryRuns, s.dryRuns)
+					t.Errorf("the dry runs before the Deployment are %v, want %v", dryRuns, s.dryRuns)
 				}
 			})
 		}
@@ -216,13 +216,13 @@ func (p *pass) run() (waits texts, dryRuns []desired.ID) {
 	waits = texts{}
 	for i := range p.children {
 		c := &p.children[i]
-		wait, followers := p.check(c)
+		wait, toDryRun := p.check(c)
 		if c.Row.ID == deployment {
-			dryRuns = followers
+			dryRuns = toDryRun
 		}
 		for n := range p.children {
-			if follower := &p.children[n]; slices.Contains(followers, follower.Row.ID) && p.failures[follower.Row.ID] != nil {
-				p.failures[follower.Row.ID](follower)
+			if later := &p.children[n]; slices.Contains(toDryRun, later.Row.ID) && p.failures[later.Row.ID] != nil {
+				p.failures[later.Row.ID](later)
 				wait, _ = p.check(c)
 			}
 		}
@@ -244,13 +244,13 @@ func (p *pass) run() (waits texts, dryRuns []desired.ID) {
 	return waits, dryRuns
 }
 
-func (p *pass) check(c *together.Child) (wait string, followers []desired.ID) {
+func (p *pass) check(c *together.Child) (wait string, toDryRun []desired.ID) {
 	before := *c
-	wait, followers, err := together.Check(p.app, c.Row.ID, p.children)
+	wait, toDryRun, err := together.Check(p.app, c.Row.ID, p.children)
 	if p.must(err); c.Stuck != before.Stuck || len(c.Steps) != len(before.Steps) || c.Reason != "" {
 		p.t.Errorf("Check has modified the %s", c.Row.ID)
 	}
-	return wait, followers
+	return wait, toDryRun
 }
 
 func (p *pass) setUp() {

@@ -79,7 +79,8 @@ func (s set) canLeavePort(entrance *Child) bool {
 
 // waitForEndpoints holds back a Deployment or Service whose write would leave a port of the Service without endpoints.
 func (s set) waitForEndpoints(c *Child) (string, error) {
-	deployment, service := s.byID(desired.DeploymentID), s.byID(desired.ServiceID)
+	deployment := s.byID(desired.DeploymentID)
+	service := s.byID(desired.ServiceID)
 	if deployment == nil || service == nil {
 		return "", nil
 	}
