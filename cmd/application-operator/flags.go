@@ -118,25 +118,30 @@ func parseFlags(args []string, output io.Writer) (*options, error) {
 		}
 	}
 	var err error
-	if o.controller.Namespaces, err = parseNamespaces("--watch-namespaces", raw.namespaces); err != nil {
+	o.controller.Namespaces, err = parseNamespaces("--watch-namespaces", raw.namespaces)
+	if err != nil {
 		return nil, err
 	}
 	if raw.selector != "" {
-		if o.selector, err = labels.Parse(raw.selector); err != nil {
+		o.selector, err = labels.Parse(raw.selector)
+		if err != nil {
 			return nil, fmt.Errorf("--application-selector: %w", err)
 		}
 	}
-	if o.controller.LegacyFieldManagers, err = parseManagers(raw.legacyManagers); err != nil {
+	o.controller.LegacyFieldManagers, err = parseManagers(raw.legacyManagers)
+	if err != nil {
 		return nil, fmt.Errorf("--legacy-field-managers: %w", err)
 	}
-	if o.controller.OneTimeFieldManagers, err = parseManagers(raw.oneTimeManagers); err != nil {
+	o.controller.OneTimeFieldManagers, err = parseManagers(raw.oneTimeManagers)
+	if err != nil {
 		return nil, fmt.Errorf("--one-time-field-managers: %w", err)
 	}
 	if slices.Contains(o.controller.OneTimeFieldManagers, v1alpha1.FieldManagerKept) {
 		return nil, fmt.Errorf("--one-time-field-managers: %q protects a kept hotfix until it is in Git: remove it from the list", v1alpha1.FieldManagerKept)
 	}
 	if o.webhookAddress != disabledAddress {
-		if o.webhookHost, o.webhookPort, err = parseAddress(o.webhookAddress); err != nil {
+		o.webhookHost, o.webhookPort, err = parseAddress(o.webhookAddress)
+		if err != nil {
 			return nil, fmt.Errorf("--webhook-bind-address: %w", err)
 		}
 	}
@@ -191,7 +196,8 @@ func parseAddress(address string) (host string, port int, err error) {
 	if err != nil {
 		return "", 0, err
 	}
-	if port, err = strconv.Atoi(number); err != nil || port < 1 || port > math.MaxUint16 {
+	port, err = strconv.Atoi(number)
+	if err != nil || port < 1 || port > math.MaxUint16 {
 		return "", 0, fmt.Errorf("%q is not a valid port number", number)
 	}
 	return host, port, nil

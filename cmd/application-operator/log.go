@@ -44,7 +44,8 @@ const eventsLogger = "events"
 
 // Check implements zapcore.Core.
 func (c sanitizingCore) Check(entry zapcore.Entry, checked *zapcore.CheckedEntry) *zapcore.CheckedEntry {
-	if c.Enabled(entry.Level) && (entry.LoggerName != eventsLogger || entry.Level >= zapcore.ErrorLevel) {
+	isEventCopy := entry.LoggerName == eventsLogger && entry.Level < zapcore.ErrorLevel
+	if c.Enabled(entry.Level) && !isEventCopy {
 		return checked.AddCore(entry, c)
 	}
 	return checked

@@ -83,7 +83,9 @@ func runManager(ctx context.Context, logger logr.Logger, config *rest.Config, o 
 	}
 	logger.Info("Starting", "version", shortVersion(), "server", config.Host,
 		"namespaces", o.controller.Namespaces, "selector", selectorString(o.selector))
-	if err := mgr.Start(ctx); err != nil && (ctx.Err() == nil || !errors.Is(err, context.Canceled)) {
+	err = mgr.Start(ctx)
+	wasStopped := ctx.Err() != nil && errors.Is(err, context.Canceled)
+	if err != nil && !wasStopped {
 		return fmt.Errorf("running: %w", err)
 	}
 	logger.Info("Stopped")

@@ -23,11 +23,19 @@ type stopSink struct {
 
 // Error implements logr.LogSink.
 func (s stopSink) Error(err error, message string, values ...any) {
-	if err == nil || !s.isStopping() || !errors.Is(err, context.Canceled) && err.Error() != leadershipEnded {
+	if !s.isCausedByStop(err) {
 		s.LogSink.Error(err, message, values...)
 	} else if s.Enabled(1) {
 		s.WithValues("cause", err.Error()).Info(1, message, values...)
 	}
+}
+
+// isCausedByStop reports whether an error is only the result of the operator's shutdown.
+func (s stopSink) isCausedByStop(err error) bool {
+	if err == nil || !s.isStopping() {
+		return false
+	}
+	return errors.Is(err, context.Canceled) || err.Error() == leadershipEnded
 }
 
 // WithName implements logr.LogSink.
