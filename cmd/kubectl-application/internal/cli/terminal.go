@@ -99,7 +99,8 @@ func (f *Factory) terminalOf(stream io.Writer) Terminal {
 // supportsEscapes reports whether the terminal interprets escape sequences. The classic Windows console and Emacs'
 // shell print them as text.
 func supportsEscapes(system string) bool {
-	return os.Getenv("TERM") != "dumb" && (system != "windows" || os.Getenv("WT_SESSION") != "")
+	isClassicConsole := system == "windows" && os.Getenv("WT_SESSION") == ""
+	return os.Getenv("TERM") != "dumb" && !isClassicConsole
 }
 
 // fit shortens a text to the terminal's height, less the lines that are reserved for other output. It keeps the
