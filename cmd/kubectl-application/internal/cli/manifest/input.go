@@ -59,8 +59,9 @@ func (i *Input) All(stdin io.Reader) (all []Object, err error) {
 // Objects returns the objects, of any kind, in one file, directory or kustomization. In a directory, it reads the files
 // with the extensions that kubectl accepts.
 func (i *Input) Objects(name string, stdin io.Reader) (all []Object, err error) {
+	readsFiles := len(i.files) > 0 || i.recursive
 	switch {
-	case i.kustomize != "" && (len(i.files) > 0 || i.recursive):
+	case i.kustomize != "" && readsFiles:
 		return nil, errors.New("--kustomize cannot be combined with --filename or --recursive")
 	case i.kustomize != "":
 		return build(name)

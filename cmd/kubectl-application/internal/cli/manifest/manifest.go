@@ -170,7 +170,8 @@ func splitJSON(documents []byte) [][]byte {
 
 func parseOne(origin string, d document) ([]Object, error) {
 	encoded, duplicateKey, err := toJSON(d.content)
-	if isTooDeep(encoded) || err != nil && strings.Contains(err.Error(), "exceeded max depth") {
+	exceedsParserDepth := err != nil && strings.Contains(err.Error(), "exceeded max depth")
+	if isTooDeep(encoded) || exceedsParserDepth {
 		return nil, errTooDeep
 	}
 	if err != nil {

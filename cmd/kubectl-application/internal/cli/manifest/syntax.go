@@ -44,8 +44,9 @@ func explainSyntax(d document, err error) error {
 	}
 	at, cause, isLocated := locate(lines, err)
 	template := slices.IndexFunc(lines, templateValue.MatchString)
+	isElsewhere := isLocated && template != at && template != at-1
 	switch {
-	case template >= 0 && (!isLocated || template == at || template == at-1):
+	case template >= 0 && !isElsewhere:
 		return fmt.Errorf("line %d has a template expression: render the template first, as with helm template, or %s", d.line+template, quoteIt)
 	case !isLocated:
 		return err
