@@ -112,6 +112,9 @@ func dropKnownYields(outcome *operatorapply.Outcome, current *unstructured.Unstr
 func mayHaveChildren(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(children.Objects, func(child appobject.ID) bool {
 		live, err := appobject.Read(ctx, c, application, child)
-		return live != nil && err == nil || err != nil && !apierrors.IsNotFound(err) && !kube.IsAbsentKind(err)
+		if err != nil {
+			return !apierrors.IsNotFound(err) && !kube.IsAbsentKind(err)
+		}
+		return live != nil
 	})
 }

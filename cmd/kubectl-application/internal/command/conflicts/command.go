@@ -94,10 +94,11 @@ func (o *options) validate(cmd *cobra.Command, args []string) error {
 	if cmd.Flags().Changed(serverSideFlag) {
 		o.request.ServerSide = &o.serverSide
 	}
+	selectsApplications := len(args) > 0 || o.Scope != kube.Scope{} || cmd.Flags().Changed("watch")
 	switch fromFiles := len(o.input.Names()) > 0; {
 	case fromFiles != (o.manager != ""):
 		return errors.New("--field-manager and --filename (or --kustomize) must be used together: name the manifests and the manager that applies them")
-	case fromFiles && (len(args) > 0 || o.Scope != kube.Scope{} || cmd.Flags().Changed("watch")):
+	case fromFiles && selectsApplications:
 		return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
 	case !fromFiles && o.request.ServerSide != nil:
 		return errors.New("--server-side applies only to manifests: name them with --filename")
@@ -123,7 +124,9 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 			conflicts.Redact(one.Conflicts)
 		}
 		n += len(one.Conflicts)
-		namespaces = namespaces || len(one.Conflicts) > 0 && !slices.Contains([]string{"", c.Namespace}, one.Conflicts[0].Namespace)
+		if len(one.Conflicts) > 0 && !slices.Contains([]string{"", c.Namespace}, one.Conflicts[0].Namespace) {
+			namespaces = true
+		}
 	}
 	p := &conflictview.Printer{Out: o.Factory.Out, Format: o.Format, Namespaces: namespaces, Terminal: o.Factory.Terminal(), Now: time.Now()}
 	// A partial result is shown before its error.

@@ -35,7 +35,8 @@ func ignore(c *kube.Client, p *conflicts.Prediction, text string, manifests []*u
 		}
 		kind := manifest.GroupVersionKind()
 		if types[kind.GroupVersion()] == nil {
-			if types[kind.GroupVersion()], err = c.StrictTypes(kind.GroupVersion()); err != nil {
+			types[kind.GroupVersion()], err = c.StrictTypes(kind.GroupVersion())
+			if err != nil {
 				return err
 			}
 		}
@@ -44,7 +45,8 @@ func ignore(c *kube.Client, p *conflicts.Prediction, text string, manifests []*u
 			mismatch = fmt.Errorf("no manifest can have that field: %w", err)
 			continue
 		}
-		if fits = true; f != nil {
+		fits = true
+		if f != nil {
 			p.Ignore(f, path)
 		}
 	}
