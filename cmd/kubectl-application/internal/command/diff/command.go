@@ -127,7 +127,8 @@ func (o *options) run(ctx context.Context, args []string) error {
 		namespace := s.App.Namespace
 		if _, isRead := budgets[namespace]; !isRead {
 			found, err := state.ReadBudgets(ctx, c.In(namespace))
-			if budgets[namespace] = found[namespace]; err != nil {
+			budgets[namespace] = found[namespace]
+			if err != nil {
 				fmt.Fprintf(o.factory.ErrOut, "Warning: %v\n", err)
 			}
 		}
