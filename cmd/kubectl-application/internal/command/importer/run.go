@@ -40,11 +40,13 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	fromCluster := len(o.input.Names()) == 0
-	dryRuns := o.dryRun != cli.DryRunNone && (fromCluster || o.dryRun == cli.DryRunServer || o.adopt)
+	usesCluster := fromCluster || o.dryRun == cli.DryRunServer || o.adopt
+	dryRuns := o.dryRun != cli.DryRunNone && usesCluster
 	var c *kube.Client
 	var err error
 	if fromCluster || dryRuns {
-		if c, err = o.factory.Client(); err != nil {
+		c, err = o.factory.Client()
+		if err != nil {
 			return err
 		}
 	}
@@ -52,7 +54,8 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	b := &batch{options: o, brief: o.all || len(sources) > 1 && c != nil}
+	checksSeveral := len(sources) > 1 && c != nil
+	b := &batch{options: o, brief: o.all || checksSeveral}
 	planner := &importing.Planner{Adopt: o.adopt, All: o.all, FromFiles: !fromCluster, Target: o.factory.Target, Schema: o.schema(c)}
 	planner.ForChart = tools.ByManager(o.fieldManager).RunsHelm()
 	if o.longForm {
@@ -60,7 +63,8 @@ func (o *options) run(ctx context.Context, args []string) error {
 	}
 	if dryRuns {
 		planner.Client = c
-		if planner.DryCreate, err = o.factory.DryCreate(c); err != nil {
+		planner.DryCreate, err = o.factory.DryCreate(c)
+		if err != nil {
 			return err
 		}
 	}
@@ -110,7 +114,8 @@ func (b *batch) progress(p *plan, n, total int, text string) {
 
 // show prints the Application to standard output, and the result of the dry run to standard error.
 func (b *batch) show(p *plan, n, total int) error {
-	if p.Document != nil && (p.Err == nil || !b.all) {
+	isSkipped := p.Err != nil && b.all
+	if p.Document != nil && !isSkipped {
 		if _, err := fmt.Fprintf(b.factory.Out, "%s%s", b.separator, p.Document); err != nil {
 			return err
 		}
@@ -184,7 +189,9 @@ func (b *batch) printNewLabels(dryRuns bool) {
 	for _, p := range b.matching(func(p *plan) bool { return p.Err == nil }) {
 		keys = append(keys, p.NewLabels...)
 	}
-	if slices.Sort(keys); (b.brief || !dryRuns) && len(keys) > 0 {
+	slices.Sort(keys)
+	dryRunShowsThem := dryRuns && !b.brief
+	if !dryRunShowsThem && len(keys) > 0 {
 		b.printLine("The adopted objects get these labels, if they lack them: " + strings.Join(slices.Compact(keys), ", ") + ".")
 	}
 }
