@@ -129,8 +129,10 @@ func (o *options) complete(cmd *cobra.Command, args []string) error {
 	if o.output == outputHTML && !cmd.Flags().Changed("redact") {
 		o.filter.Redact = true
 	}
-	switch fromFiles := len(o.input.Names()) > 0; {
-	case len(o.types) > 0 && (fromFiles || len(args) > 0 || o.object != "" || o.output == outputHTML):
+	fromFiles := len(o.input.Names()) > 0
+	excludesType := fromFiles || len(args) > 0 || o.object != "" || o.output == outputHTML
+	switch {
+	case len(o.types) > 0 && excludesType:
 		return errors.New("--type cannot be combined with a name, --filename, --object or --output=html")
 	case len(o.types) > 0:
 		o.output = cmp.Or(o.output, outputTable)
