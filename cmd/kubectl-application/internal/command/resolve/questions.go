@@ -55,7 +55,8 @@ func (d *decisions) ask(ctx context.Context, s *state.State) error {
 	for i, group := range questions {
 		choice := always
 		if choice == "" {
-			if choice, err = d.prompt(ctx, group, fmt.Sprintf("%d of %d", i+1, len(questions))); err != nil {
+			choice, err = d.prompt(ctx, group, fmt.Sprintf("%d of %d", i+1, len(questions)))
+			if err != nil {
 				return err
 			}
 			if choice != strings.ToLower(choice) {
