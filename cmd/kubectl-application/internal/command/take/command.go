@@ -70,12 +70,14 @@ one line each and asks once; after an interruption, run it again.`,
 }
 
 func (o *options) validate(names []string) error {
+	changesValues := o.selected.All || o.remove
+	namesWholeFields := len(o.selected.Fields) > 0 && o.selected.Manager == ""
 	switch isSelected := o.allApplications || o.selector != ""; {
 	case isSelected == (len(names) > 0):
 		return errors.New("name the Applications, or select them with --all-applications or --selector")
-	case o.shared && (o.selected.All || o.remove):
+	case o.shared && changesValues:
 		return errors.New("--shared changes no value, so it excludes --all and --remove")
-	case o.remove && (len(o.selected.Fields) == 0 || o.selected.Manager != ""):
+	case o.remove && !namesWholeFields:
 		return errors.New("--remove takes whole fields from all their managers: name them with --field, and omit --manager")
 	case o.shared:
 		return nil
