@@ -90,7 +90,8 @@ With --rollback-on-failure, the command also keeps watching when another field m
 			return f.CompleteNames(cmd, nil, toComplete)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if o.isStableForDefault = !cmd.Flags().Changed(stableForFlag); o.isStableForDefault && o.rollbackOnFailure {
+			o.isStableForDefault = !cmd.Flags().Changed(stableForFlag)
+			if o.isStableForDefault && o.rollbackOnFailure {
 				o.stableFor = defaultStableFor
 			}
 			return o.run(cmd.Context(), args)
@@ -148,7 +149,8 @@ func (o *options) run(ctx context.Context, names []string) error {
 		return err
 	}
 	if o.all || o.selector != "" {
-		if names, err = o.matchingNames(ctx, c); err != nil {
+		names, err = o.matchingNames(ctx, c)
+		if err != nil {
 			return err
 		}
 	}

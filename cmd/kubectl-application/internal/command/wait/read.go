@@ -35,8 +35,9 @@ func readAll(ctx context.Context, targets []*target) map[*target]reading {
 	readings := map[*target]reading{}
 	for _, group := range byNamespace {
 		listed, err := list(ctx, group)
+		listFailed := err != nil && !apierrors.IsForbidden(err)
 		for _, t := range group {
-			if s := listed[t.Name]; s != nil || err != nil && !apierrors.IsForbidden(err) {
+			if s := listed[t.Name]; s != nil || listFailed {
 				readings[t] = reading{state: s, err: err}
 			} else {
 				readings[t] = read(ctx, t)
@@ -66,7 +67,8 @@ func list(ctx context.Context, targets []*target) (map[string]*state.State, erro
 	listed := map[string]*state.State{}
 	for _, s := range all {
 		// Without ReplicaSets, only a list by the Deployment's selector finds its pods.
-		if s.Err() == nil && (s.ReplicaSetsErr == nil || apierrors.IsForbidden(s.PodsErr)) {
+		needsOwnPodList := s.ReplicaSetsErr != nil && !apierrors.IsForbidden(s.PodsErr)
+		if s.Err() == nil && !needsOwnPodList {
 			listed[s.App.Name] = s
 		}
 	}

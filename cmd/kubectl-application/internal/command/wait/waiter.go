@@ -58,7 +58,8 @@ func (w *waiter) wait(ctx context.Context) error {
 	for ctx.Err() == nil {
 		began := time.Now()
 		w.checkAll(ctx, began)
-		if len(w.targets) == 0 || !w.rollbackOnFailure && w.total.Failed+w.total.Unknown > 0 {
+		stopsAtFailure := !w.rollbackOnFailure && w.total.Failed+w.total.Unknown > 0
+		if len(w.targets) == 0 || stopsAtFailure {
 			break
 		}
 		w.pause(ctx, changed, time.Since(began))
@@ -203,7 +204,9 @@ func (w *waiter) succeeded(t *target, v rollout.Verdict) {
 // cannotRead handles a failed read, and reports whether the target is finished. Once an Application has been read, later
 // reads are retried until the timeout. So are those of an Application that a sync has yet to create.
 func (w *waiter) cannotRead(t *target, err error, timedOut bool) (isFinished bool) {
-	if (t.tracker.UID != "" || w.awaitSync && apierrors.IsNotFound(err)) && !timedOut {
+	awaitsCreation := w.awaitSync && apierrors.IsNotFound(err)
+	retries := t.tracker.UID != "" || awaitsCreation
+	if retries && !timedOut {
 		if w.isNew("retry " + t.String()) {
 			fmt.Fprintf(w.factory.ErrOut, "Warning: cannot read %s, retrying: %v\n", t, err)
 		}
