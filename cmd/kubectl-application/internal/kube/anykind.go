@@ -33,7 +33,8 @@ func Pages[T any, L interface {
 		}
 		count += meta.LenList(page)
 		c.ReportProgress("Listing %s objects: %d", strings.TrimSuffix(kind.Kind, "List"), count)
-		if next = page.GetContinue(); next == "" {
+		next = page.GetContinue()
+		if next == "" {
 			return visit(page)
 		} else if err := visit(page); err != nil {
 			return err

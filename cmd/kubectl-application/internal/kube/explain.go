@@ -121,7 +121,8 @@ func (e *explainedError) Unwrap() error { return e.err }
 // isAbsentKind reports whether the cluster does not serve the requested kind. If the REST mapper's discovery data is
 // stale, the request is sent anyway, and the API server responds with a plain-text 404.
 func isAbsentKind(err error) bool {
-	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
+	isPlainText404 := apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
+	return meta.IsNoMatchError(err) || isPlainText404
 }
 
 // ExplainConfig adds advice to errors about a missing kubeconfig, or an unreachable API server or proxy. It returns
@@ -148,7 +149,8 @@ func ExplainConfig(err error) error {
 func isUnreachable(request *url.Error) bool {
 	connection, isConnection := errors.AsType[*net.OpError](request.Err)
 	isTLSAlert := isConnection && strings.HasSuffix(connection.Op, " error") // a TLS alert, so the server was reached
-	return request.Timeout() || isConnection && !isTLSAlert || errors.Is(request.Err, io.EOF) || errors.Is(request.Err, io.ErrUnexpectedEOF)
+	connectionFailed := isConnection && !isTLSAlert
+	return request.Timeout() || connectionFailed || errors.Is(request.Err, io.EOF) || errors.Is(request.Err, io.ErrUnexpectedEOF)
 }
 
 func inNamespace(namespace string) string {

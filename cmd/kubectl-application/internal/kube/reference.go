@@ -25,7 +25,8 @@ var applicationNames = []string{v1alpha1.Resource, "application", "appl"}
 
 // isApplication reports whether a resource name, with or without a group, refers to this project's Application.
 func isApplication(resource schema.GroupResource) bool {
-	return (resource.Group == "" || resource.Group == v1alpha1.GroupName) && slices.Contains(applicationNames, resource.Resource)
+	hasGroup := resource.Group == "" || resource.Group == v1alpha1.GroupName
+	return hasGroup && slices.Contains(applicationNames, resource.Resource)
 }
 
 // applicationName returns the name in NAME, or in TYPE/NAME as "kubectl get --output=name" prints it.
@@ -35,7 +36,9 @@ func applicationName(arg string) (string, error) {
 		return arg, nil
 	}
 	full, partial := schema.ParseResourceArg(strings.ToLower(resource))
-	if name == "" || strings.Contains(name, "/") || !isApplication(partial) && (full == nil || !isApplication(full.GroupResource())) {
+	isVersionedType := full != nil && isApplication(full.GroupResource())
+	hasType := isApplication(partial) || isVersionedType
+	if name == "" || strings.Contains(name, "/") || !hasType {
 		return "", fmt.Errorf("%q is not an Application: write its name, or %s/NAME", arg, ApplicationResource)
 	}
 	return name, nil
