@@ -53,8 +53,11 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 			return
 		}
 		n := len(leftoverRoots[root]) + 1
-		for n < len(path) && (c.IsDesired(path[:n]) || path[n].Key != nil) { // name the items of a keyed list, not the whole list
-			n++
+		for ; n < len(path); n++ {
+			isKeyedList := path[n].Key != nil // name its items, not the whole list
+			if !c.IsDesired(path[:n]) && !isKeyedList {
+				break
+			}
 		}
 		if !managedfields.Holds(inUse, path[:n]) {
 			found.Insert(path[:n].Copy())

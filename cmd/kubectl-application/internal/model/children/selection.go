@@ -25,7 +25,10 @@ type Selection struct {
 
 // Includes reports whether the selection can contain fields of an object.
 func (s *Selection) Includes(object appobject.ID) bool {
-	return (s.Object == "" || s.Object == object) && (s.Fields == nil || len(s.Fields[object]) > 0)
+	if s.Object != "" && s.Object != object {
+		return false
+	}
+	return s.Fields == nil || len(s.Fields[object]) > 0
 }
 
 // Conflicts returns the selected conflicts of a child, grouped by field.

@@ -143,7 +143,8 @@ func hookPort(hook *corev1.LifecycleHandler) intstr.IntOrString {
 // the names. If the releases are incomplete, a number that overrides the target of one of the spec's ports is assumed to be a
 // removed one.
 func (c *Child) staleTargets(releases Releases) (stale []StaleReference) {
-	if !releases.HasRemovedPort() && (!releases.IsIncomplete || c.App.Spec.Service == nil) {
+	mayOverrideTarget := releases.IsIncomplete && c.App.Spec.Service != nil
+	if !releases.HasRemovedPort() && !mayOverrideTarget {
 		return nil
 	}
 	desired, next, err := c.Services()
@@ -153,7 +154,8 @@ func (c *Child) staleTargets(releases Releases) (stale []StaleReference) {
 	own := c.App.Ports()
 	for _, port := range next.Spec.Ports {
 		target, n := portref.Of(port), c.SpecPort(port)
-		if !target.IsNumber() || n >= 0 && own[n].Port == target.Target.IntVal {
+		targetsOwnPort := n >= 0 && own[n].Port == target.Target.IntVal
+		if !target.IsNumber() || targetsOwnPort {
 			continue
 		}
 		isAssumed := releases.IsIncomplete && n >= 0 && !target.Among().IsDeclaredBy(releases.Current)
