@@ -50,7 +50,8 @@ type Change struct {
 
 // IsEmpty reports whether there is nothing to send.
 func (c *Change) IsEmpty() bool {
-	return len(c.ManagedFields) == 0 && (c.Kept == nil || len(c.Kept.Steps) == 0)
+	editsSpec := c.Kept != nil && len(c.Kept.Steps) > 0
+	return len(c.ManagedFields) == 0 && !editsSpec
 }
 
 // MovesTo returns the manager that receives the claims, if the change only moves claims on fields that have the spec's

@@ -131,7 +131,8 @@ func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manag
 	}
 	var candidates []managedfields.Manager
 	for _, entry := range managed {
-		if entry.Name == r.Name && (r.Operation == "" || r.Operation == entry.Operation) {
+		hasOperation := r.Operation == "" || r.Operation == entry.Operation
+		if entry.Name == r.Name && hasOperation {
 			candidates = append(candidates, entry.Manager)
 		}
 	}

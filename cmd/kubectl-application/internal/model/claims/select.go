@@ -42,7 +42,8 @@ func CheckManager(s *state.State, selection *children.Selection) (warning string
 	message := fmt.Sprintf("manager %q owns no field in the objects of Application %s: their other managers are %s",
 		name, s.App.Name, cmp.Or(strings.Join(quoted, ", "), "none"))
 	suggestion := words.DidYouMean(name, known)
-	if len(conflicting) > 0 || suggestion != "" && !isDroppedByPlugin(name) {
+	looksMisspelt := suggestion != "" && !isDroppedByPlugin(name)
+	if len(conflicting) > 0 || looksMisspelt {
 		return "", refuse("%s%s", message, suggestion)
 	}
 	return message, nil

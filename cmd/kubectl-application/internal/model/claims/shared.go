@@ -98,7 +98,10 @@ func TakeSharedCommand(target shell.Target, name string, managers []managedfield
 // values.
 func TakeShared(s *state.State, selection *children.Selection) ([]*Change, error) {
 	from := func(m managedfields.Manager) bool {
-		return selection.Manager == "" && !isSpared(m) || selection.Manager != "" && m.Name == selection.Manager
+		if selection.Manager != "" {
+			return m.Name == selection.Manager
+		}
+		return !isSpared(m)
 	}
 	var changes []*Change
 	for _, child := range s.Children {
@@ -129,7 +132,9 @@ func afterKeep(s *state.State, selection *children.Selection, kept *Change, earl
 		to = operatorrecord.Kept
 	}
 	from := func(m managedfields.Manager) bool {
-		return (m.IsOneTime() || m == operatorrecord.Kept) && m != to && (selection.Manager == "" || m.Name == selection.Manager)
+		neverReleases := m.IsOneTime() || m == operatorrecord.Kept
+		isSelected := selection.Manager == "" || m.Name == selection.Manager
+		return neverReleases && m != to && isSelected
 	}
 	var changes []*Change
 	for _, child := range s.Children {
@@ -145,7 +150,8 @@ func afterKeep(s *state.State, selection *children.Selection, kept *Change, earl
 		if err != nil {
 			return nil, err
 		}
-		if child, err = child.After(kept.Kept.Edited); err != nil {
+		child, err = child.After(kept.Kept.Edited)
+		if err != nil {
 			return nil, err
 		}
 		after, err := matching(child)

@@ -20,8 +20,10 @@ func statusConflicts(s *state.State, selection *children.Selection) ([]conflicts
 	}
 	conflicting, err := conflicts.Of(s)
 	return slices.DeleteFunc(conflicting, func(c conflicts.Conflict) bool {
-		return c.Object != appobject.Status || !selectsStatusField(selection, &c) ||
-			selection.Manager != "" && selection.Manager != c.Owners[0].Manager
+		if c.Object != appobject.Status || !selectsStatusField(selection, &c) {
+			return true
+		}
+		return selection.Manager != "" && selection.Manager != c.Owners[0].Manager
 	}), err
 }
 

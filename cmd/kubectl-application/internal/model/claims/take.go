@@ -105,14 +105,18 @@ func (t *taker) version() string { return t.child.Object.GroupVersionKind().Grou
 // takeDesired takes the desired fields at or below a path, whether or not they conflict.
 func (t *taker) takeDesired(path fieldpath.Path) {
 	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
-		if managedfields.IsWithin(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
+		if !managedfields.IsWithin(leaf, path) {
+			return
+		}
+		if len(leaf) == len(path) || !ownership.IsKey(leaf) {
 			t.drop(leaf.Copy(), t.isSelected)
 		}
 	})
 }
 
 func (t *taker) isSelected(m managedfields.Manager) bool {
-	return isOther(m) && (t.manager == "" || m.Name == t.manager)
+	isNamed := t.manager == "" || m.Name == t.manager
+	return isOther(m) && isNamed
 }
 
 // takeRemaining takes the selected manager's other fields in the child's spec. A manager that writes by Update also

@@ -62,7 +62,10 @@ func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstruc
 	matching := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {
 		value, isParent := ownership.ValueAt(defaulted.Object, path), !managedfields.Inside(fields, path).Empty()
-		if value != nil && (isParent || reflect.DeepEqual(value, ownership.ValueAt(live.Object, path))) {
+		if value == nil {
+			return
+		}
+		if isParent || reflect.DeepEqual(value, ownership.ValueAt(live.Object, path)) {
 			matching.Insert(path.Copy())
 		}
 	})

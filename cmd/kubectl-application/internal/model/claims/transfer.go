@@ -52,7 +52,9 @@ func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, 
 		moved, claimed := fieldpath.NewSet(), fieldpath.NewSet()
 		entry.Fields.Iterate(func(path fieldpath.Path) {
 			isSelected := func(text string) bool { return fieldtree.Selects(text, path) }
-			if path[0].Equals(statusField) && entry.Subresource != "" || len(paths) > 0 && !slices.ContainsFunc(paths, isSelected) {
+			isStatus := path[0].Equals(statusField) && entry.Subresource != ""
+			isOutsidePaths := len(paths) > 0 && !slices.ContainsFunc(paths, isSelected)
+			if isStatus || isOutsidePaths {
 				return
 			}
 			unmatched = slices.DeleteFunc(unmatched, isSelected)
@@ -63,7 +65,8 @@ func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, 
 			}
 		})
 		rewrite.Drop(moved, func(m managedfields.Manager) bool { return m == entry.Manager })
-		if t.fields = t.fields.Union(moved); !claimed.Empty() {
+		t.fields = t.fields.Union(moved)
+		if !claimed.Empty() {
 			rewrite.Add(claimed, to, version, now())
 		}
 	}
@@ -143,9 +146,18 @@ func (t *Transfer) NextApply(c *kube.Client, manifest *unstructured.Unstructured
 			desired, isSet := intent.Value(path)
 			live := ownership.ValueAt(t.Live.Object, path)
 			fields, isMap := desired.(map[string]any)
-			if !isSet || path[len(path)-1].FieldName == nil || toolapply.IsBlank(desired) && toolapply.IsBlank(live) ||
-				isMap && (len(fields) == 0 || !managedfields.Inside(intent.Fields(), path).Empty()) {
-				return false // the fields inside a list item or granular map are compared one by one
+			staysBlank := toolapply.IsBlank(desired) && toolapply.IsBlank(live)
+			if !isSet || staysBlank {
+				return false
+			}
+			// The fields inside a list item or granular map are compared one by one.
+			isListItem := path[len(path)-1].FieldName == nil
+			isEmptyMap := isMap && len(fields) == 0
+			if isListItem || isEmptyMap {
+				return false
+			}
+			if isMap && !managedfields.Inside(intent.Fields(), path).Empty() {
+				return false
 			}
 			return toolapply.IsBlank(desired) == toBlank && !value.Equals(value.NewValueInterface(desired), value.NewValueInterface(live))
 		}

@@ -41,7 +41,8 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 		var err error
 		switch {
 		case change.Kept != nil:
-			if child, err = child.After(change.Kept.Edited); err != nil || child.Intent == nil {
+			child, err = child.After(change.Kept.Edited)
+			if err != nil || child.Intent == nil {
 				return Unblocked{}
 			}
 		case change.Child.Object == before.Object && change.move == nil:
