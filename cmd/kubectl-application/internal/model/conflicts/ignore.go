@@ -53,7 +53,9 @@ func ParseIgnoreRule(text string) (IgnoreRule, error) {
 
 // Selects reports whether the rule applies to an object.
 func (r IgnoreRule) Selects(object *unstructured.Unstructured) bool {
-	return (r.kind == "" || strings.EqualFold(r.kind, object.GetKind())) && (r.name == "" || r.name == object.GetName())
+	hasKind := r.kind == "" || strings.EqualFold(r.kind, object.GetKind())
+	hasName := r.name == "" || r.name == object.GetName()
+	return hasKind && hasName
 }
 
 // PathIn returns the rule's field in a kind, or an error if the kind has no such field.
@@ -112,7 +114,8 @@ func ignoreOptions(f *toolapply.Forecast, finding *toolapply.Finding) []option {
 		tools.ArgoCD: "ignoreDifferences, with the sync option RespectIgnoreDifferences=true",
 		tools.Flux:   "an ignore rule of the Kustomization",
 	}[f.Method.Tool]
-	if setting == "" || !finding.Path.Equals(toolapply.ReplicasPath) || finding.Effect != toolapply.Overwritten && finding.Effect != toolapply.ReplicasReset {
+	changesValue := finding.Effect == toolapply.Overwritten || finding.Effect == toolapply.ReplicasReset
+	if setting == "" || !finding.Path.Equals(toolapply.ReplicasPath) || !changesValue {
 		return nil
 	}
 	return []option{keepLive("", fmt.Sprintf("If %s ignores the count (%s), check again with --ignore-field=%s/%s:%s",

@@ -28,7 +28,12 @@ func reported(s *state.State) []Conflict {
 			object = appobject.ID(strings.ToLower(reported.Kind))
 		}
 		path, err := appobject.ParsePath(object, reported.Field)
-		if err != nil || object.IsChild() && s.Unreadable[object] == nil || !object.IsChild() && !managed.Fields(owner.Owner()).Has(path) {
+		if err != nil {
+			continue
+		}
+		isComputed := object.IsChild() && s.Unreadable[object] == nil
+		isResolved := !object.IsChild() && !managed.Fields(owner.Owner()).Has(path)
+		if isComputed || isResolved {
 			continue
 		}
 		conflict := Conflict{
