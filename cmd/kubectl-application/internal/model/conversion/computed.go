@@ -54,7 +54,10 @@ func (c *converter) computedNotes(app *v1alpha1.Application) []Note {
 			path := append(place.metadata.Copy(), fieldpath.FieldNameElement(noun+"s"))
 			entries, _ := ownership.ValueAt(place.object.Object, path).(map[string]any)
 			for key := range entries {
-				if _, selects := selector[key]; selects && noun == "label" || !checksumKey.MatchString(key) && !releaseKey.MatchString(key) {
+				if _, selects := selector[key]; selects && noun == "label" {
+					continue
+				}
+				if !checksumKey.MatchString(key) && !releaseKey.MatchString(key) {
 					continue
 				}
 				k := found[noun+" "+key]
@@ -62,7 +65,8 @@ func (c *converter) computedNotes(app *v1alpha1.Application) []Note {
 					k = &computedKey{noun: noun, key: key, field: fieldOf(app, place.object.GetKind(), append(path.Copy(), fieldpath.FieldNameElement(key)))}
 					found[noun+" "+key] = k
 				}
-				k.holders, k.onPods = append(k.holders, place.holder), k.onPods || len(place.metadata) > 1
+				k.holders = append(k.holders, place.holder)
+				k.onPods = k.onPods || len(place.metadata) > 1
 			}
 		}
 	}

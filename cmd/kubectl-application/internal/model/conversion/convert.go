@@ -65,7 +65,8 @@ func FromChildren(
 		return nil, err // the CRD is not the cause
 	}
 	alone := &converter{form: form, types: types, schema: schema, others: others, unsupported: sets.New[string]()}
-	if result, err = alone.fromChildren(deployment, nil); err != nil {
+	result, err = alone.fromChildren(deployment, nil)
+	if err != nil {
 		return nil, fmt.Errorf("%w Deployment %s, because %s: upgrade the operator first",
 			errNoApplication, deployment.GetName(), OlderCRD(sets.List(alone.unsupported)))
 	}
@@ -84,11 +85,13 @@ var errNoApplication = errors.New("no Application can reproduce")
 
 func (c *converter) fromChildren(deployment, service *unstructured.Unstructured) (*Result, error) {
 	var err error
-	if c.deployment, err = c.target(desired.DeploymentKind, deployment); err != nil {
+	c.deployment, err = c.target(desired.DeploymentKind, deployment)
+	if err != nil {
 		return nil, err
 	}
 	if service != nil && c.canInclude(service) {
-		if c.service, err = c.target(desired.ServiceKind, service); err != nil {
+		c.service, err = c.target(desired.ServiceKind, service)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -130,7 +133,8 @@ func (c *converter) convert() (*v1alpha1.Application, error) {
 			app := base.DeepCopy()
 			port(app)
 			// The last failure is the one to report: that form has the fewest short fields.
-			if failure = c.finish(app); failure == nil {
+			failure = c.finish(app)
+			if failure == nil {
 				return app, nil
 			}
 		}
@@ -162,15 +166,18 @@ func (c *converter) complete(app *v1alpha1.Application) error {
 		if c.form == LongForm && ordered.deployment != ordered.service {
 			continue // its document does not change between releases
 		}
-		if app.Spec.Deployment, err = c.remainder(c.deployment, deployment, ordered.deployment); err != nil {
+		app.Spec.Deployment, err = c.remainder(c.deployment, deployment, ordered.deployment)
+		if err != nil {
 			return err
 		}
 		if c.service != nil {
-			if app.Spec.Service, err = c.remainder(c.service, desired.Service(app), ordered.service); err != nil {
+			app.Spec.Service, err = c.remainder(c.service, desired.Service(app), ordered.service)
+			if err != nil {
 				return err
 			}
 		}
-		if err = c.check(app); !errors.Is(err, errOrder) {
+		err = c.check(app)
+		if !errors.Is(err, errOrder) {
 			return err
 		}
 	}

@@ -53,7 +53,8 @@ func isOperatorLabel(app *v1alpha1.Application, kind, label, value string) bool 
 		v1alpha1.LabelName: app.Name, v1alpha1.LabelInstance: app.Name,
 	}
 	source, exists := desired.SourcesOf(app).Of(kind, fieldpath.MakePathOrDie("metadata", "labels", label))
-	return marks[label] != "" && marks[label] == value && (!exists || !source.Held)
+	isInSpec := exists && source.Held
+	return marks[label] != "" && marks[label] == value && !isInSpec
 }
 
 // SelectorNote returns a note if the operator's label must stay on the pods because the Deployment's selector contains

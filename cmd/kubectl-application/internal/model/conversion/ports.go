@@ -57,14 +57,18 @@ func newPortLayout(container []corev1.ContainerPort, service []corev1.ServicePor
 			n := l.targetOf(s)
 			if _, isTaken := l.links[n]; n >= 0 && !isTaken && service[s].TargetPort.Type == kind {
 				l.links[n] = s
-				l.byNumber = l.byNumber || kind == intstr.Int && container[n].Name != ""
+				if kind == intstr.Int && container[n].Name != "" {
+					l.byNumber = true
+				}
 			}
 		}
 	}
 	// The ports after the generated ones are written whole in spec.service, unless that would repeat a container port's number.
 	generated := l.generatedPrefix()
 	for _, s := range l.links {
-		l.restated = l.restated || s >= generated && service[s].TargetPort.Type == intstr.Int
+		if s >= generated && service[s].TargetPort.Type == intstr.Int {
+			l.restated = true
+		}
 	}
 	for n, s := range l.links {
 		if s >= generated && !l.restated {
@@ -84,7 +88,9 @@ func (l *portLayout) generatedPrefix() int {
 	previous := -1
 	for s := range l.service {
 		n := l.targetOf(s)
-		if linked, exists := l.links[n]; !exists || linked != s || n < previous || l.byNumber && l.service[s].TargetPort.Type == intstr.String {
+		linked, exists := l.links[n]
+		losesTargetName := l.byNumber && l.service[s].TargetPort.Type == intstr.String
+		if !exists || linked != s || n < previous || losesTargetName {
 			return s
 		}
 		previous = n
@@ -97,7 +103,8 @@ func (l *portLayout) write(spec *v1alpha1.ApplicationSpec) {
 	spec.TargetPortsByNumber = l.byNumber
 	for n := range l.container {
 		port := l.entry(n)
-		if n > 0 || spec.Expose != "" && port.ServicePort == nil {
+		serviceLacksPort := spec.Expose != "" && port.ServicePort == nil
+		if n > 0 || serviceLacksPort {
 			spec.AdditionalPorts = append(spec.AdditionalPorts, port)
 			continue
 		}

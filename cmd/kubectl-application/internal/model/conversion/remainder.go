@@ -46,7 +46,11 @@ func (c *converter) remainder(target *unstructured.Unstructured, generated any, 
 			return
 		}
 		want, got := ownership.ValueAt(target.Object, path), ownership.ValueAt(built.Object, path)
-		if !reflect.DeepEqual(want, got) || ordered && ownership.IsKey(path) && mayBeReordered(target, built, path[:len(path)-2]) {
+		if !reflect.DeepEqual(want, got) {
+			missing.Insert(path.Copy())
+			return
+		}
+		if ordered && ownership.IsKey(path) && mayBeReordered(target, built, path[:len(path)-2]) {
 			missing.Insert(path.Copy())
 		}
 	})
@@ -103,7 +107,9 @@ func isIdentity(path fieldpath.Path) bool {
 func mayBeReordered(target, built *unstructured.Unstructured, list fieldpath.Path) bool {
 	all, _ := ownership.ValueAt(target.Object, list).([]any)
 	some, _ := ownership.ValueAt(built.Object, list).([]any)
-	return len(some) > 0 && len(some) < len(all) || len(some) > 1 && target.GetKind() == desired.ServiceKind.Kind
+	isPartlyGenerated := len(some) > 0 && len(some) < len(all)
+	hasSeveralServicePorts := len(some) > 1 && target.GetKind() == desired.ServiceKind.Kind
+	return isPartlyGenerated || hasSeveralServicePorts
 }
 
 // applied returns an apply configuration in the form in which the operator sends it.

@@ -135,7 +135,10 @@ func (c *converter) servicePorts() []map[string]any {
 // targetsPort reports whether a Service port targets a container port, and both use TCP.
 func targetsPort(servicePort, port map[string]any) bool {
 	target := servicePort["targetPort"]
-	return isTCP(servicePort) && isTCP(port) && target != nil && (target == port["containerPort"] || target == port["name"])
+	if !isTCP(servicePort) || !isTCP(port) || target == nil {
+		return false
+	}
+	return target == port["containerPort"] || target == port["name"]
 }
 
 // isTCP reports whether a port uses TCP, like the port that is generated from spec.port.
