@@ -148,7 +148,7 @@ func (f childField) shortPath(short []desired.ShortField) (path string, isComple
 			return "spec.port or spec.additionalPorts", false
 		case s.Path.Equals(f.path):
 			return "spec." + s.Name, len(f.item(anyItem).path) == len(f.path)
-		case last == end+2 && managedfields.IsWithin(f.path, s.Path) && (f.name() == "containerPort" || f.name() == "targetPort"):
+		case last == end+2 && managedfields.IsWithin(f.path, s.Path) && slices.Contains([]string{"containerPort", "targetPort"}, f.name()):
 			return "spec.port", true // both hold the number on which the container listens
 		case last == end && s.Path[:end].Equals(f.path[:last]) && s.Path[end].Equals(fieldpath.FieldNameElement(f.name()+"Name")):
 			return "spec." + s.Name, true // f is a deprecated alias, such as serviceAccount

@@ -71,7 +71,8 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	object := application.DeepCopy().Object
 	var wrong valueProblems
 	wrong.find("metadata", metadataSchema(), object["metadata"])
-	if wrong.find("", s.structural, object); len(wrong) > 0 { // first, because the keys of a misplaced map count as unknown fields
+	wrong.find("", s.structural, object)
+	if len(wrong) > 0 { // first, because the keys of a misplaced map count as unknown fields
 		return invalid(wrong)
 	}
 	if unknown := s.prune(object); len(unknown) > 0 {
@@ -87,7 +88,8 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	for _, fault := range faults {
 		problems = append(problems, strings.TrimPrefix(fault.Error(), "<nil>: "))
 	}
-	if slices.Sort(problems); len(problems) == 0 {
+	slices.Sort(problems)
+	if len(problems) == 0 {
 		return nil
 	}
 	return invalid(problems)

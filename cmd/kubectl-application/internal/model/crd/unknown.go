@@ -31,7 +31,8 @@ func (s *Schema) suggest(path string) string {
 	names, parent := strings.Split(path, "."), *s.structural
 	for _, name := range names[:len(names)-1] {
 		name, _, _ = strings.Cut(name, "[")
-		if parent = parent.Properties[name]; parent.Items != nil {
+		parent = parent.Properties[name]
+		if parent.Items != nil {
 			parent = *parent.Items
 		}
 	}

@@ -80,7 +80,9 @@ func valueProblem(path string, schema *structuralschema.Structural, value any) s
 		return quantityProblem(schema, value)
 	case schema.XIntOrString && got != integerType && got != stringType:
 		return "a whole number or a string, not " + describe(got, integerType)
-	case want == "" || want == got || want == numberType && got == integerType:
+	case want == "" || want == got:
+		return ""
+	case want == numberType && got == integerType:
 		return ""
 	}
 	problem, label := typeNames[want]+", not "+describe(got, want), ""
@@ -156,7 +158,8 @@ func objectForm(schema *structuralschema.Structural) string {
 		return name + ": " + form(&property)
 	}
 	for _, name := range names {
-		if name == "name" || name == "value" || schema.ValueValidation != nil && slices.Contains(schema.ValueValidation.Required, name) {
+		isRequired := schema.ValueValidation != nil && slices.Contains(schema.ValueValidation.Required, name)
+		if name == "name" || name == "value" || isRequired {
 			fields = append(fields, show(name))
 		}
 	}
@@ -183,7 +186,9 @@ func quantityProblem(schema *structuralschema.Structural, value any) string {
 	if got := typeOf(value); got == integerType || got == numberType {
 		return ""
 	}
-	if matches, err := regexp.MatchString(schema.ValueValidation.Pattern, text); err != nil || isText && matches {
+	matches, err := regexp.MatchString(schema.ValueValidation.Pattern, text)
+	isValid := isText && matches
+	if err != nil || isValid {
 		return ""
 	}
 	size := byteSize.FindStringSubmatch(text)
