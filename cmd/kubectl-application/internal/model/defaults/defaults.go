@@ -120,7 +120,9 @@ func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) erro
 // is either its parent, such as a probe, or a sibling in the spec, such as the type of a Service for
 // externalTrafficPolicy.
 func mayBeConditional(f fieldpath.Path, response *unstructured.Unstructured) bool {
-	return ownership.ValueAt(response.Object, f[:len(f)-1]) == nil || len(f) == 2 && ownership.ValueAt(response.Object, f) == nil
+	lacksParent := ownership.ValueAt(response.Object, f[:len(f)-1]) == nil
+	isMissingFromSpec := len(f) == 2 && ownership.ValueAt(response.Object, f) == nil
+	return lacksParent || isMissingFromSpec
 }
 
 // bisect retries each half of the fields separately, because a policy's denial does not name the fields that it
@@ -178,7 +180,10 @@ func fieldsOf(content any, at fieldpath.Path) []fieldpath.Path {
 		var all []fieldpath.Path
 		isEntry := at[len(at)-1].Index != nil
 		for _, name := range slices.Sorted(maps.Keys(content)) {
-			if empty, is := content[name].(map[string]any); isEntry && (name == "name" || is && len(empty) == 0) {
+			object, isObject := content[name].(map[string]any)
+			isEmptyObject := isObject && len(object) == 0
+			identifiesItem := name == "name" || isEmptyObject
+			if isEntry && identifiesItem {
 				continue
 			}
 			all = append(all, fieldsOf(content[name], append(slices.Clip(at), fieldpath.FieldNameElement(name)))...)
@@ -211,7 +216,10 @@ func isNone(value any) bool { return value == "None" || reflect.DeepEqual(value,
 // such as spec.ports[0].port.
 func isWithin(f fieldpath.Path, name string) bool {
 	rest, found := strings.CutPrefix(f.String(), "."+name)
-	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
+	if !found {
+		return false
+	}
+	return rest == "" || rest[0] == '.' || rest[0] == '['
 }
 
 // without returns a copy of an object without the fields, and without the objects that become empty. List items are
