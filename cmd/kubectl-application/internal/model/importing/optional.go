@@ -24,7 +24,8 @@ func listOptional(ctx context.Context, c *kube.Client) (all []*unstructured.Unst
 			continue
 		}
 		found, err := c.All(ctx, row.Kind.GroupVersionKind)
-		if all = append(all, found...); err != nil {
+		all = append(all, found...)
+		if err != nil {
 			warnings = append(warnings, fmt.Sprintf("no %s is imported: %v", row.Kind.Kind, err))
 		}
 	}
@@ -70,7 +71,7 @@ func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) erro
 			return err
 		}
 		switch owner := metav1.GetControllerOf(object); {
-		case owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.Name):
+		case owner != nil && !s.isApplication(owner):
 			obstacle = "it is controlled by " + owner.Kind + " " + owner.Name
 		case object.GetName() != s.Name:
 			obstacle = "its name differs from the Deployment's"

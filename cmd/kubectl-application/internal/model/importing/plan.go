@@ -106,7 +106,8 @@ func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 			}
 		}
 	} else if owner := metav1.GetControllerOf(p.deployment); pl.All && owner != nil {
-		if p.Complete = owner.Kind == v1alpha1.Kind && owner.APIVersion == v1alpha1.SchemeGroupVersion.String(); p.Complete {
+		p.Complete = owner.Kind == v1alpha1.Kind && owner.APIVersion == v1alpha1.SchemeGroupVersion.String()
+		if p.Complete {
 			return nil
 		}
 		return fmt.Errorf("it is already controlled by %s %s", owner.Kind, owner.Name)
@@ -133,10 +134,12 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 		result.Notes = append(result.Notes, p.trackerNotes()...)
 	}
 	pl.addAdvice(p, result)
-	if p.Document, err = pl.document(result); err != nil || p.Client == nil {
+	p.Document, err = pl.document(result)
+	if err != nil || p.Client == nil {
 		return err
 	}
-	if p.Application, err = manifestOf(result.App, p.Client.Namespace); err != nil {
+	p.Application, err = manifestOf(result.App, p.Client.Namespace)
+	if err != nil {
 		return err
 	}
 	created := p.Application.DeepCopy() // gets the UID that the children's owner references need
@@ -182,7 +185,8 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 	}
 	hasConsent := func(child *children.Child) bool { return child.Live != nil && adoption.Consents(child.Live, child.App) }
 	deployment := all[0]
-	if p.Exists = takeover.IsAdopted(deployment) || hasConsent(deployment); !p.Exists {
+	p.Exists = takeover.IsAdopted(deployment) || hasConsent(deployment)
+	if !p.Exists {
 		return nil
 	}
 	if application.GetDeletionTimestamp() != nil {
@@ -196,7 +200,8 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		}
 	}
 	// With --all, leave claims that appeared after the adoption alone, because they may be deliberate.
-	if p.Complete = pl.All && !started; p.Complete {
+	p.Complete = pl.All && !started
+	if p.Complete {
 		if pl.Adopt {
 			p.protectAdopted(all)
 		}
@@ -217,7 +222,8 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		}
 	}
 	isProtected := len(p.InApplySet) == 0 && !slices.ContainsFunc(p.Protections, tools.Protection.IsPending)
-	if p.Complete = !started && isProtected && p.Refusal == nil && len(p.NeedConsent)+len(p.FormerOwners) == 0; p.Complete && !p.IsBlocked() && len(p.Notes) == 0 {
+	p.Complete = !started && isProtected && p.Refusal == nil && len(p.NeedConsent)+len(p.FormerOwners) == 0
+	if p.Complete && !p.IsBlocked() && len(p.Notes) == 0 {
 		p.detail("Application " + p.Name + " has already adopted " + p.Reference() + ". There is nothing to do.")
 	} else {
 		p.detail("Application " + p.Name + " exists, and its spec will not be changed.")
@@ -235,7 +241,8 @@ func (pl *Planner) describeStored(ctx context.Context, p *Plan, app *v1alpha1.Ap
 	if !pl.Adopt {
 		result.Notes = p.trackerNotes()
 	}
-	if p.Document, err = pl.document(result); err != nil || !pl.Adopt {
+	p.Document, err = pl.document(result)
+	if err != nil || !pl.Adopt {
 		return err
 	}
 	return p.FindConflicts(ctx, pl.Target(p.Client.Namespace))
@@ -273,7 +280,8 @@ func (p *Plan) preview(ctx context.Context, application *unstructured.Unstructur
 	var live *unstructured.Unstructured
 	outcome, err := operatorapply.Child(ctx, p.Client, func() (*children.Child, error) {
 		var err error
-		if live, err = appobject.Read(ctx, p.Client, application, object); err != nil && !apierrors.IsNotFound(err) {
+		live, err = appobject.Read(ctx, p.Client, application, object)
+		if err != nil && !apierrors.IsNotFound(err) {
 			return nil, err
 		}
 		return children.New(app, object, takeover.WithConsent(live, app))

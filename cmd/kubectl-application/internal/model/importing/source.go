@@ -50,7 +50,8 @@ type Autoscalers func(deployment *unstructured.Unstructured) []*unstructured.Uns
 // FromCluster reads the named Deployments, one Deployment and a named Service, or without arguments all Deployments of
 // the namespace. The warnings name the optional kinds that could not be listed.
 func FromCluster(ctx context.Context, c *kube.Client, args []string, autoscalers Autoscalers) (sources []*Source, warnings []string, err error) {
-	if sources, err = readSources(ctx, c, args); err != nil {
+	sources, err = readSources(ctx, c, args)
+	if err != nil {
 		return nil, nil, err
 	}
 	optional, warnings := listOptional(ctx, c)
@@ -137,13 +138,18 @@ func newSource(deployment *unstructured.Unstructured, services []*unstructured.U
 	return s
 }
 
+// isApplication reports whether an owner is the Application of this Deployment.
+func (s *Source) isApplication(owner *metav1.OwnerReference) bool {
+	return owner.Kind == v1alpha1.Kind && owner.Name == s.Name
+}
+
 // findRenamedService includes a Service whose name differs from the Deployment's, if it is the only Service that
 // selects the Deployment's pods, and it selects no other Deployment's.
 func (s *Source) findRenamedService(deployments func() []*unstructured.Unstructured) {
 	if s.service != nil || len(s.others) != 1 {
 		return
 	}
-	if owner := metav1.GetControllerOf(s.others[0]); owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.Name) {
+	if owner := metav1.GetControllerOf(s.others[0]); owner != nil && !s.isApplication(owner) {
 		return
 	}
 	selected := 0
