@@ -29,7 +29,8 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, pinned bool) 
 	// The client decodes the response into config.
 	config, isMerged := last.Object(), len(plan.Steps) > 1 || plan.Live != children.AsObject(child.Live)
 	if isMerged {
-		if config, err = outcome.planned.Merged(); err != nil {
+		config, err = outcome.planned.Merged()
+		if err != nil {
 			return fmt.Errorf("predicting several applies: %w", err)
 		}
 	}

@@ -43,7 +43,8 @@ func (o *Outcome) changedPorts(oldPods, newPods *corev1.PodTemplateSpec) (moved,
 			moved = append(moved, change)
 		}
 		destination, _ := is.In(newPods) // if it has the old number, the operator keeps that target until the rollout has ended
-		if was != is && (was.IsNumber() || is.IsNumber()) && !is.IsDeclaredBy(oldPods) && !was.Reaches(destination) {
+		usesNumber := was.IsNumber() || is.IsNumber()
+		if was != is && usesNumber && !is.IsDeclaredBy(oldPods) && !was.Reaches(destination) {
 			retargeted = append(retargeted, change)
 		}
 	}

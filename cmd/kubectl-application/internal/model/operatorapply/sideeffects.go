@@ -80,7 +80,8 @@ func (e *SideEffects) addPorts(pods, ports *Outcome, next *appsv1.Deployment, li
 	var own *children.Child
 	if ports != nil {
 		own = ports.Child
-		if e.Moved, e.Retargeted, err = ports.changedPorts(&before.Spec.Template, &next.Spec.Template); err != nil {
+		e.Moved, e.Retargeted, err = ports.changedPorts(&before.Spec.Template, &next.Spec.Template)
+		if err != nil {
 			return err
 		}
 	}
@@ -135,12 +136,15 @@ func renamedPorts(before, after []corev1.ServicePort, main int32) (renamed []Ren
 		if n := predecessor(before, after, port, port.Port == main); n >= 0 {
 			oldName = before[n].Name
 		}
-		if oldNames.Insert(oldName); oldName != port.Name {
+		oldNames.Insert(oldName)
+		if oldName != port.Name {
 			renamed = append(renamed, RenamedPort{ServicePort: port, OldName: oldName})
 		}
 	}
 	// Names must be unique, and only a single port may be unnamed.
-	return renamed, len(oldNames) == len(after) && (len(after) == 1 || !oldNames.Has(""))
+	areUnique := len(oldNames) == len(after)
+	lacksName := len(after) != 1 && oldNames.Has("")
+	return renamed, areUnique && !lacksName
 }
 
 // typed converts an object to its Go type. It returns nil for nil.

@@ -39,7 +39,8 @@ func Children(
 		if outcome != nil || err != nil {
 			all = append(all, candidate{row: row, outcome: outcome, err: err})
 		}
-		if failure = errors.Join(failure, err); err != nil && !outcome.isInvalid(err) {
+		failure = errors.Join(failure, err)
+		if err != nil && !outcome.isInvalid(err) {
 			break
 		}
 	}
@@ -76,11 +77,11 @@ func holdBack(app *v1alpha1.Application, all []candidate) error {
 		if one.outcome == nil {
 			continue
 		}
-		wait, followers, err := together.Check(app, one.row.ID, states)
+		wait, toDryRun, err := together.Check(app, one.row.ID, states)
 		for n, later := range all {
-			if later.err != nil && slices.Contains(followers, later.row.ID) {
+			if later.err != nil && slices.Contains(toDryRun, later.row.ID) {
 				fail(n)
-				wait, followers, err = together.Check(app, one.row.ID, states)
+				wait, toDryRun, err = together.Check(app, one.row.ID, states)
 			}
 		}
 		switch o := one.outcome; {
