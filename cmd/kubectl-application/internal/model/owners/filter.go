@@ -109,10 +109,14 @@ func (f Filter) Claims(kind string, object metav1.Object) (claims []Claim) {
 		}
 		claim := Claim{Kind: kind, Namespace: object.GetNamespace(), Name: object.GetName(), Manager: entry.Manager}
 		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
-			if ownership.IsKey(path) || f.Field != "" && !fieldtree.Selects(f.Field, path) {
+			if ownership.IsKey(path) {
 				return
 			}
-			if claim.Count++; claim.Count <= maxListed {
+			if f.Field != "" && !fieldtree.Selects(f.Field, path) {
+				return
+			}
+			claim.Count++
+			if claim.Count <= maxListed {
 				claim.Fields = append(claim.Fields, path.String())
 			}
 		})
