@@ -29,8 +29,12 @@ func (r Reference) IsNumber() bool { return r.Target.Type == intstr.Int }
 
 // Reaches reports whether the reference leads to a container port.
 func (r Reference) Reaches(port corev1.ContainerPort) bool {
-	return (r.ignoresProtocol || cmp.Or(r.Protocol, corev1.ProtocolTCP) == cmp.Or(port.Protocol, corev1.ProtocolTCP)) &&
-		(r.Target == intstr.FromInt32(port.ContainerPort) || port.Name != "" && r.Target == intstr.FromString(port.Name))
+	if !r.ignoresProtocol && cmp.Or(r.Protocol, corev1.ProtocolTCP) != cmp.Or(port.Protocol, corev1.ProtocolTCP) {
+		return false
+	}
+	byNumber := r.Target == intstr.FromInt32(port.ContainerPort)
+	byName := port.Name != "" && r.Target == intstr.FromString(port.Name)
+	return byNumber || byName
 }
 
 // In returns the declared port of some pods that the reference reaches, if there is one.
