@@ -37,14 +37,16 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	app := r.state.App
 	if number == 0 {
 		p, err := r.planForDefault()
+		if err != nil {
+			return nil, err
+		}
 		switch {
-		case err != nil:
 		case len(app.Status.History) == 0:
 			p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked", app.Name, p.number)
 		case StandingOf(r.state, p.ReplicaSet) == Unknown:
 			p.warn("revision %d is older than status.history, so it is not known whether it worked", p.number)
 		}
-		return p, err
+		return p, nil
 	}
 	c := candidate{revision.Find(r.state.ReplicaSets, number), number}
 	if c.replicaSet == nil {
@@ -52,8 +54,10 @@ func (r *request) planFor(number int64) (*Plan, error) {
 			app.Name, number, HistoryCommand(r.target, app.Name))
 	}
 	p, err := r.restore(c)
+	if err != nil {
+		return nil, err
+	}
 	switch standing := StandingOf(r.state, c.replicaSet); {
-	case err != nil:
 	case standing == Failing:
 		p.warn("the pods of revision %d are failing", number)
 	case standing == Crashed:
@@ -61,7 +65,7 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	case standing != Served && len(app.Status.History) > 0:
 		p.warn("revision %d is not in status.history, so it may never have rolled out", number)
 	}
-	return p, err
+	return p, nil
 }
 
 // planForDefault plans the rollback to the best revision whose restoration changes the spec. If that revision cannot be
@@ -81,13 +85,16 @@ func (r *request) planForDefault() (*Plan, error) {
 			}
 		}
 	}
+
+	// Take the first revision that changes the spec.
 	var hotfix error
 	for _, c := range all {
 		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
 		if err != nil || len(p.Steps) > 0 {
 			return p, err
 		}
-		if hotfix = cmp.Or(hotfix, r.hotfixError(p)); hotfix != nil && !isApplied(app) {
+		hotfix = cmp.Or(hotfix, r.hotfixError(p))
+		if hotfix != nil && !isApplied(app) {
 			break // the conflict would block older revisions too
 		}
 	}
@@ -104,7 +111,8 @@ func (r *request) planForDefault() (*Plan, error) {
 // hotfixError returns an error if a plan has no steps only because other managers have overwritten fields of the spec.
 func (r *request) hotfixError(p *Plan) error {
 	conflicts, err := p.Conflicts(true)
-	if conflicts = slices.DeleteFunc(conflicts, func(c Conflict) bool { return !c.LiveDiffers }); err != nil || len(conflicts) == 0 {
+	conflicts = slices.DeleteFunc(conflicts, func(c Conflict) bool { return !c.LiveDiffers })
+	if err != nil || len(conflicts) == 0 {
 		return err
 	}
 	name, repeat := r.state.App.Name, ""

@@ -25,6 +25,8 @@ func (p *Plan) findClaims() {
 		}
 	})
 	p.changed = removed.Union(modified)
+
+	// One-time managers lose their claims on changed fields. A field that another manager shares cannot be removed.
 	for _, entry := range p.others {
 		if entry.IsOneTime() && !entry.Fields.Intersection(p.changed).Intersection(p.owned).Empty() {
 			p.OneTime = append(p.OneTime, entry.Manager)

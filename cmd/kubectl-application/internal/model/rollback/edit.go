@@ -63,7 +63,8 @@ func mirror(applied, before, after map[string]any, all bool) map[string]any {
 		}
 	}
 	for name, value := range after {
-		if reflect.DeepEqual(before[name], value) || !all && before[name] != nil && applied[name] == nil {
+		isOfAnotherManager := !all && before[name] != nil && applied[name] == nil
+		if isOfAnotherManager || reflect.DeepEqual(before[name], value) {
 			continue
 		}
 		if fields, isObject := value.(map[string]any); isObject {

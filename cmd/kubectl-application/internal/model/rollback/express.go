@@ -55,6 +55,8 @@ func (e *editor) express(main string) error {
 	if err := e.setValues(); err != nil {
 		return err
 	}
+
+	// Only the order of lists may still differ. Sort them until the built template equals the target.
 	for round := 0; ; round++ {
 		if err := e.build(); err != nil {
 			return err
@@ -127,7 +129,8 @@ func (e *editor) setValues() error {
 	if err := e.putChanges(e.built.changesTo(e.target)); err != nil {
 		return err
 	}
-	containers, main := spec.LongPath(containersPath), spec.LongPath(containerPath(e.child.App.ContainerName()))
+	containers := spec.LongPath(containersPath)
+	main := spec.LongPath(containerPath(e.child.App.ContainerName()))
 	if len(fieldsOf(ownership.ValueAt(e.edited.Object, main))) == 1 &&
 		!reflect.DeepEqual(ownership.ValueAt(e.edited.Object, containers), ownership.ValueAt(e.original.Object, containers)) {
 		e.remove(main) // only its name is left
@@ -135,6 +138,7 @@ func (e *editor) setValues() error {
 	return nil
 }
 
+// putChanges writes each new value to one place in the spec, and removes the field from the other places.
 func (e *editor) putChanges(changes []change) error {
 	placer, batch := newPlacer(e), spec.NewBatch(e.edited)
 	defer batch.Close()
@@ -146,7 +150,8 @@ func (e *editor) putChanges(changes []change) error {
 		if c.Path.Equals(field(podPath, "serviceAccountName")) {
 			obsolete = append(obsolete, spec.LongPath(field(podPath, "serviceAccount")))
 		}
-		if c.After != nil && (c.Before == nil || !e.isDefaultLabel(c.Path, c.After)) {
+		returnsToDefault := c.After != nil && c.Before != nil && e.isDefaultLabel(c.Path, c.After)
+		if c.After != nil && !returnsToDefault {
 			place, err := placer.placeFor(c.Path)
 			if err != nil {
 				return err
@@ -186,9 +191,11 @@ func (e *editor) places(path fieldpath.Path) []fieldpath.Path {
 // sort puts a list into the target's order in both forms. If it has that order already, the forms interleave wrongly. Then
 // spec.deployment gets the key of every item, because its order prevails.
 func (e *editor) sort(list fieldpath.Path) {
-	model, moved := e.target.at(list), false
+	model := e.target.at(list)
+	moved := false
 	for _, place := range e.places(list) {
-		moved = sortLike(list, itemsOf(ownership.ValueAt(e.edited.Object, place)), model) || moved
+		hasMoved := sortLike(list, itemsOf(ownership.ValueAt(e.edited.Object, place)), model)
+		moved = moved || hasMoved
 	}
 	if moved {
 		return

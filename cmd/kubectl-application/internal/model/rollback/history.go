@@ -49,7 +49,8 @@ func History(target shell.Target, s *state.State) (entries []Entry) {
 }
 
 func replicaSetEntries(target shell.Target, s *state.State) (entries []Entry) {
-	current, ranked := revision.Current(s.Deployment, s.ReplicaSets), Rank(s)
+	current := revision.Current(s.Deployment, s.ReplicaSets)
+	ranked := Rank(s)
 	canRollBack := s.Invalid == nil && s.App.DeletionTimestamp == nil
 	for i := range s.ReplicaSets {
 		rs := &s.ReplicaSets[i]

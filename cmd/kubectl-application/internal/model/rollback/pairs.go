@@ -65,9 +65,13 @@ func (r *role) wasExposing(old containerPort, live *corev1.Service) bool {
 		return false
 	}
 	isOld := func(name string, number int32) bool {
-		return name != "" && name == old.name || int64(number) == old.number
+		hasOldName := name != "" && name == old.name
+		return hasOldName || int64(number) == old.number
 	}
-	return isOld(*r.short.ServicePortName, *r.short.ServicePort) || live != nil && slices.ContainsFunc(live.Spec.Ports, func(p corev1.ServicePort) bool {
+	if isOld(*r.short.ServicePortName, *r.short.ServicePort) {
+		return true
+	}
+	return live != nil && slices.ContainsFunc(live.Spec.Ports, func(p corev1.ServicePort) bool {
 		return p.Port == *r.short.ServicePort && p.Protocol == r.protocol && isOld(p.TargetPort.StrVal, p.TargetPort.IntVal)
 	})
 }
@@ -87,12 +91,16 @@ func rolesOf(app *v1alpha1.Application, built []containerPort) []*role {
 // successors returns, for each port of a revision, the current port that has taken over its role, or nil. The rules are ordered by
 // the strength of their evidence, so spec.port never gets a port that the spec still has for another purpose, such as metrics.
 func successors(app *v1alpha1.Application, live *corev1.Service, roles []*role, old []containerPort) []*role {
-	paired, isPaired := make([]*role, len(old)), map[*role]bool{}
+	paired := make([]*role, len(old))
+	isPaired := map[*role]bool{}
 	for _, fits := range []func(r *role, n int) bool{
 		func(r *role, n int) bool { return r.containerPort == old[n] },
 		func(r *role, n int) bool {
 			isRouted := r.isMain() && app.Spec.Route != nil // a route needs TCP
-			return r.name != "" && r.name == old[n].name && (!isRouted || r.protocol == old[n].protocol)
+			if isRouted && r.protocol != old[n].protocol {
+				return false
+			}
+			return r.name != "" && r.name == old[n].name
 		},
 		func(r *role, n int) bool { return r.isMain() && r.hasKeyOf(old[n]) },
 		func(r *role, n int) bool { return r.isMain() && n == 0 && r.protocol == old[n].protocol },

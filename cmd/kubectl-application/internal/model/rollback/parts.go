@@ -91,10 +91,12 @@ func changesBetween(path fieldpath.Path, before, after any) (changes []change) {
 	if reflect.DeepEqual(before, after) {
 		return nil
 	}
-	if len(partsOf(path, after)) == 0 || before == nil && isItem(path) {
+	isNewItem := before == nil && isItem(path)
+	if isNewItem || len(partsOf(path, after)) == 0 {
 		return []change{{Step: spec.Step{Path: path, Before: before, After: after}}}
 	}
-	inBefore, inAfter := indexParts(path, before), indexParts(path, after)
+	inBefore := indexParts(path, before)
+	inAfter := indexParts(path, after)
 	for _, part := range partsOf(path, before, after) {
 		changes = append(changes, changesBetween(join(path, part), inBefore(part), inAfter(part))...)
 	}

@@ -16,14 +16,14 @@ type placer struct {
 	form   conversion.Form
 	// unedited is a copy of the Application, so that one choice does not affect the next.
 	unedited *spec.Batch
-	// followers has, for each list, the items for which followsLongForm is true.
-	followers map[string]map[string]bool
+	// afterLongForm has, for each list, the items for which followsLongForm is true.
+	afterLongForm map[string]map[string]bool
 }
 
 func newPlacer(e *editor) *placer {
 	return &placer{
 		editor: e, form: conversion.FormOf(e.original, e.child.App), unedited: spec.NewBatch(e.edited.DeepCopy()),
-		followers: map[string]map[string]bool{},
+		afterLongForm: map[string]map[string]bool{},
 	}
 }
 
@@ -31,20 +31,26 @@ func newPlacer(e *editor) *placer {
 // joins its nearest parent, or else follows the form of the other fields.
 func (p *placer) placeFor(path fieldpath.Path) (fieldpath.Path, error) {
 	app := p.editor.child.App
-	short, long := spec.ShortPath(app, path), spec.LongPath(path)
+	short := spec.ShortPath(app, path)
+	long := spec.LongPath(path)
 	claims := field(field(containerPath(app.ContainerName()), "resources"), "claims")
 	if short == nil || managedfields.IsWithin(path, claims) { // the CRD rejects spec.resources.claims
 		return long, nil
 	}
 	for up := range len(short) - 1 { // up to the short field itself
-		inShort, inLong := p.unedited.Has(short[:len(short)-up]), p.unedited.Has(long[:len(long)-up])
+		inShort := p.unedited.Has(short[:len(short)-up])
+		inLong := p.unedited.Has(long[:len(long)-up])
 		switch {
-		case inLong && (!inShort || up == 1 && p.followsLongForm(path)):
+		case inLong && !inShort:
+			return long, nil
+		case inLong && up == 1 && p.followsLongForm(path): // both forms have the list, so the order of its items decides
 			return long, nil
 		case inShort:
 			return short, nil
 		}
 	}
+
+	// Neither form has a parent of the field.
 	shortField := *short[1].FieldName
 	if !p.form.Uses(shortField) {
 		return long, nil
@@ -63,17 +69,17 @@ func (p *placer) followsLongForm(path fieldpath.Path) bool {
 		return false
 	}
 	list := path[:len(path)-1]
-	followers, isKnown := p.followers[list.String()]
+	afterLongForm, isKnown := p.afterLongForm[list.String()]
 	if !isKnown {
-		followers = map[string]bool{}
+		afterLongForm = map[string]bool{}
 		order := partsOf(list, p.editor.target.at(list))
 		isLong := func(item fieldpath.PathElement) bool { return p.unedited.Has(spec.LongPath(join(list, item))) }
 		if first := slices.IndexFunc(order, isLong); first >= 0 {
 			for _, item := range order[first+1:] {
-				followers[item.String()] = true
+				afterLongForm[item.String()] = true
 			}
 		}
-		p.followers[list.String()] = followers
+		p.afterLongForm[list.String()] = afterLongForm
 	}
-	return followers[path[len(path)-1].String()]
+	return afterLongForm[path[len(path)-1].String()]
 }

@@ -84,7 +84,9 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 			name, target.Kubectl("application", "status", name))
 	}
 	// The permission to list pods is optional.
-	if err := s.ReadPods(ctx, c); err != nil && (s.ReplicaSetsErr != nil || s.PodsErr == nil) {
+	err := s.ReadPods(ctx, c)
+	lacksOnlyPods := s.PodsErr != nil && s.ReplicaSetsErr == nil
+	if err != nil && !lacksOnlyPods {
 		return nil, cmp.Or(s.ReplicaSetsErr, err)
 	}
 	child, err := s.Child(appobject.Deployment)

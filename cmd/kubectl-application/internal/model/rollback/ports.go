@@ -26,13 +26,19 @@ func (e *editor) setPorts() error {
 	if reflect.DeepEqual(e.built.at(path), e.target.at(path)) {
 		return nil
 	}
-	before, roles, old := e.edited.DeepCopy(), rolesOf(app, portsIn(e.built.at(path))), portsIn(e.target.at(path))
+
+	// Pair each port of the revision with the current port that has its role.
+	before := e.edited.DeepCopy()
+	roles := rolesOf(app, portsIn(e.built.at(path)))
+	old := portsIn(e.target.at(path))
 	paired := successors(app, e.service, roles, old)
 	// With spec.expose, a new spec.port would add a port to the Service.
-	if app.Spec.Port == nil && app.Spec.Expose == "" && len(old) > 0 && paired[0] == nil && old[0].protocol == corev1.ProtocolTCP &&
-		!slices.ContainsFunc(roles, isInLongForm) {
+	canAddMainPort := app.Spec.Port == nil && app.Spec.Expose == "" && !slices.ContainsFunc(roles, isInLongForm)
+	if canAddMainPort && len(old) > 0 && paired[0] == nil && old[0].protocol == corev1.ProtocolTCP {
 		paired[0] = &role{containerPort: containerPort{protocol: corev1.ProtocolTCP}, short: &v1alpha1.Port{}, entry: -1}
 	}
+
+	// Write the short fields.
 	if err := e.setAdditionalPorts(roles, paired, itemsOf(e.target.at(path))); err != nil {
 		return err
 	}
@@ -77,7 +83,8 @@ func (e *editor) setAdditionalPorts(roles, paired []*role, items []any) error {
 			if !takesNew {
 				continue
 			}
-			entries, room = append(entries, withPort(map[string]any{}, containerPort{protocol: corev1.ProtocolTCP}, port)), room-1
+			entries = append(entries, withPort(map[string]any{}, containerPort{protocol: corev1.ProtocolTCP}, port))
+			room--
 			if e.child.App.Spec.Expose != "" {
 				e.warn("the port %s is restored in the container only, because a revision does not record the Service: set its servicePort if clients need it", port)
 			}
@@ -103,7 +110,8 @@ func withPort(entry map[string]any, current, restored containerPort) map[string]
 		if from == to {
 			return
 		}
-		if entry[name] = to; to == byDefault {
+		entry[name] = to
+		if to == byDefault {
 			delete(entry, name)
 		}
 	}
@@ -134,8 +142,12 @@ func (e *editor) setPortName(name string, isOverridden bool) error {
 		return nil
 	}
 	if name != "" {
-		if isSupported, err := e.isSupported("portName"); !isSupported || isOverridden {
+		isSupported, err := e.isSupported("portName")
+		if err != nil {
 			return err
+		}
+		if !isSupported || isOverridden {
+			return nil
 		}
 	}
 	return e.setName("portName", name, v1alpha1.DefaultPortName)

@@ -76,7 +76,8 @@ func HasEarlierRevision(s *state.State) bool {
 
 // StandingOf judges one of the Deployment's ReplicaSets. The cases are ordered by the strength of their evidence.
 func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
-	number, history := revision.Number(rs), s.App.Status.History
+	number := revision.Number(rs)
+	history := s.App.Status.History
 	entry, isRecorded := revision.Recorded(s.App, rs)
 	runsAll := rs.Status.AvailableReplicas >= max(ptr.Deref(s.Deployment.Spec.Replicas, 1), 1)
 	switch {
@@ -92,7 +93,9 @@ func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 		return Incomplete // it has not replaced its predecessor
 	case runsAll:
 		return Served // the operator records a revision only with its next write
-	case len(history) > 0 && number > history[0].Number, rs.Status.Replicas > 0 && !hasAvailablePods(rs):
+	case len(history) > 0 && number > history[0].Number:
+		return Incomplete // the history would have it if it had rolled out
+	case rs.Status.Replicas > 0 && !hasAvailablePods(rs):
 		return Incomplete
 	}
 	return Unknown
@@ -120,10 +123,17 @@ func isFailing(s *state.State, rs *appsv1.ReplicaSet) bool {
 // hasRecovered reports whether all pods of a ReplicaSet have been ready for a minute, and none is between two crashes.
 func hasRecovered(s *state.State, rs *appsv1.ReplicaSet) bool {
 	pods := activePods(s, rs)
-	return s.PodsErr == nil && len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+	if s.PodsErr != nil || len(pods) == 0 {
+		return false
+	}
+	for _, pod := range pods {
 		ready := state.ReadyCondition(pod)
-		return ready.Status != corev1.ConditionTrue || s.PodsReadAt.Sub(ready.LastTransitionTime.Time) < time.Minute || podhealth.IsFailing(pod, s.PodsReadAt)
-	})
+		hasStayedReady := ready.Status == corev1.ConditionTrue && s.PodsReadAt.Sub(ready.LastTransitionTime.Time) >= time.Minute
+		if !hasStayedReady || podhealth.IsFailing(pod, s.PodsReadAt) {
+			return false
+		}
+	}
+	return true
 }
 
 // activePods returns the pods of a ReplicaSet that have not ended, and are not being deleted.

@@ -52,7 +52,8 @@ func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, 
 	}
 	var missing, forbidden []string
 	for _, r := range referencesOf(&restored.Spec.Template.Spec) {
-		version, key := corev1.SchemeGroupVersion, client.ObjectKey{Namespace: p.State.App.Namespace, Name: r.name}
+		version := corev1.SchemeGroupVersion
+		key := client.ObjectKey{Namespace: p.State.App.Namespace, Name: r.name}
 		if other, isClusterScoped := clusterKinds[r.kind]; isClusterScoped {
 			version, key.Namespace = other, ""
 		}
@@ -75,9 +76,13 @@ func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, 
 
 // checkReferences fails if the restored pods need a missing object. It only warns if the user has named the revision.
 func (r *request) checkReferences(ctx context.Context, c client.Reader, p *Plan, isNamed bool) error {
-	switch missing, err := p.missingReferences(ctx, c); {
-	case missing == "":
+	missing, err := p.missingReferences(ctx, c)
+	if err != nil {
 		return err
+	}
+	switch {
+	case missing == "":
+		return nil
 	case !isNamed:
 		return fmt.Errorf("cannot roll back Application %s to revision %d: its pods cannot start without these missing objects: %s. "+
 			"Create them, or choose a revision with --to-revision. List the revisions:\n  %s",
@@ -104,7 +109,8 @@ func (r *references) add(kind, name string, isOptional *bool) {
 // referencesOf returns the objects that a pod needs to start. It can start without its imagePullSecrets, and Kubernetes creates the
 // default ServiceAccount.
 func referencesOf(pod *corev1.PodSpec) []reference {
-	r, mounted := &references{seen: sets.Set[reference]{}}, sets.Set[string]{}
+	r := &references{seen: sets.Set[reference]{}}
+	mounted := sets.Set[string]{}
 	if pod.ServiceAccountName != "default" {
 		r.add("ServiceAccount", pod.ServiceAccountName, nil)
 	}

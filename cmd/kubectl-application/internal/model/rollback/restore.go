@@ -72,6 +72,8 @@ func (p *Plan) mainContainer() (string, error) {
 		path := containerPath(c.Name) // skip the containers that admission or another manager has added
 		return p.live.at(path) != nil && p.desired.at(path) == nil && !managedfields.Holds(p.owned, path)
 	})
+
+	// Each rule narrows the candidates, unless none of them fits it.
 	recorded, isRecorded := revision.Recorded(app, p.ReplicaSet)
 	for _, fits := range []func(corev1.Container) bool{
 		func(c corev1.Container) bool { return isRecorded && c.Image == recorded.Image },

@@ -30,18 +30,26 @@ func (p *Plan) checkService() error {
 	if err != nil || child.Intent == nil {
 		return err
 	}
-	if child, err = child.After(p.edited); err != nil {
+
+	// Predict the Service under the restored spec.
+	child, err = child.After(p.edited)
+	if err != nil {
 		return err
 	}
 	next, err := child.Merged()
 	if err != nil {
 		return err
 	}
-	service, desired, converter := &corev1.Service{}, &appsv1.Deployment{}, runtime.DefaultUnstructuredConverter
+	service := &corev1.Service{}
+	desired := &appsv1.Deployment{}
+	converter := runtime.DefaultUnstructuredConverter
 	if err := errors.Join(converter.FromUnstructured(next.Object, service), converter.FromUnstructured(p.desired, desired)); err != nil {
 		return err
 	}
-	restored, current := p.restoredPods(), []*corev1.PodTemplateSpec{&desired.Spec.Template, &p.State.Deployment.Spec.Template}
+
+	// Check its selector, and then its ports.
+	restored := p.restoredPods()
+	current := []*corev1.PodTemplateSpec{&desired.Spec.Template, &p.State.Deployment.Spec.Template}
 	serving := p.servingPods(service)
 	if !reach.Selects(&service.Spec, restored) {
 		if !slices.ContainsFunc(current, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
@@ -78,6 +86,7 @@ func (p *Plan) checkPorts(service *corev1.Service, restored *corev1.PodTemplateS
 		target := printable.Text(reference.Target.String())
 		switch {
 		case declares(restored):
+			// The port reaches the restored pods.
 		case slices.ContainsFunc(serving, declares):
 			return fmt.Errorf("%s targets the container port %s, which the revision lacks: change its targetPort or remove the port first", name, target)
 		case !reference.IsNumber(), slices.ContainsFunc(current, declares):
@@ -104,7 +113,8 @@ func (p *Plan) serviceField(service *corev1.Service, path fieldpath.Path) string
 
 // restoredPods returns the revision's pod template, with the live labels and ports that stay because they are not the operator's.
 func (p *Plan) restoredPods() *corev1.PodTemplateSpec {
-	pods, live := revision.Template(p.ReplicaSet), &p.State.Deployment.Spec.Template
+	pods := revision.Template(p.ReplicaSet)
+	live := &p.State.Deployment.Spec.Template
 	for name, label := range live.Labels {
 		if !p.owned.Has(field(labelsPath, name)) {
 			metav1.SetMetaDataLabel(&pods.ObjectMeta, name, label)

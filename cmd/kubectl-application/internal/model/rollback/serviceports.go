@@ -27,7 +27,8 @@ func (e *editor) adjustService(roles, paired []*role) error {
 		if r.short == nil || slices.Contains(paired, r) {
 			continue
 		}
-		if r.isMain() && app.Spec.Expose != "" && (!hasServicePort || app.Spec.Route != nil) {
+		needsMainPort := !hasServicePort || app.Spec.Route != nil
+		if r.isMain() && app.Spec.Expose != "" && needsMainPort {
 			return errors.New("the revision's main container has no port for spec.port, so the Service would not reach it: remove spec.expose first")
 		}
 		e.dropPort(r)
@@ -78,9 +79,13 @@ func (e *editor) keepDistinct(r *role, app *v1alpha1.Application) error {
 	}
 	port := ports[n]
 	others := slices.DeleteFunc(slices.Delete(slices.Clone(ports), n, n+1), func(p v1alpha1.Port) bool { return p.ServicePort == nil })
+
+	// Keep the number if another port of the Service has the restored one.
 	if r.isMain() && slices.ContainsFunc(others, func(p v1alpha1.Port) bool { return *p.ServicePort == *port.ServicePort && p.Protocol == port.Protocol }) {
 		spec.Put(e.edited, specPath("servicePort"), int64(*r.short.ServicePort))
 	}
+
+	// Keep the name if the restored one is empty or taken, in the short fields or in spec.service.
 	isAmbiguous := slices.ContainsFunc(others, func(p v1alpha1.Port) bool {
 		return *port.ServicePortName == "" || *p.ServicePortName == *port.ServicePortName
 	})

@@ -52,14 +52,16 @@ func (p *Plan) target(main string) (template, error) {
 
 // value returns the value that the spec must give a field, or nil.
 func (s *selection) value(path fieldpath.Path, v versions) any {
-	if reflect.DeepEqual(v.live, v.old) && (s.isApplied || reflect.DeepEqual(v.desired, v.old)) {
-		return v.desired // the spec leads to the revision's value, if only through admission or another manager
+	if reflect.DeepEqual(v.live, v.old) {
+		if s.isApplied || reflect.DeepEqual(v.desired, v.old) {
+			return v.desired // the spec leads to the revision's value, if only through admission or another manager
+		}
 	}
 	parts := partsOf(path, v.old, v.desired, v.live)
 	switch {
 	case len(parts) == 0 || s.isIndivisible(path, v):
 		return s.whole(path, v)
-	case v.old == nil && (isItem(path) || isUnion(path)):
+	case v.old == nil && isItemOrUnion(path):
 		return s.remove(path, v)
 	case parts[0].Key != nil:
 		return s.list(path, parts, v)
@@ -69,24 +71,30 @@ func (s *selection) value(path fieldpath.Path, v versions) any {
 
 // whole implements value for a field that is restored entirely or not at all.
 func (s *selection) whole(path fieldpath.Path, v versions) any {
-	owners, isUnchanged := s.foreignOwners(path), reflect.DeepEqual(v.live, v.old)
+	owners := s.foreignOwners(path)
+	isUnchanged := reflect.DeepEqual(v.live, v.old)
 	isUnmanaged := v.desired == nil && !s.isOwned(path)
+	// Such a value stems from admission or a default, and not from the spec of the revision.
+	wasNotInSpec := isUnchanged || v.old == nil || isInjected(path)
+	hasUnmanagedValue := isUnmanaged && v.live != nil
 	switch writer := conversion.KnownWriter(path); {
 	case len(owners) > 0 && v.desired != nil && isUnchanged: // a hotfix that has blocked the rollout of the spec
 		s.KeepsHotfix = true
 		return v.old
 	case len(owners) > 0:
-		s.skipsDesired = s.skipsDesired || v.desired != nil && !reflect.DeepEqual(v.desired, v.old)
+		if v.desired != nil && !reflect.DeepEqual(v.desired, v.old) {
+			s.skipsDesired = true
+		}
 		return s.skip(path, v, "skipped: owned by "+words.Managers(owners))
 	case isUnmanaged && writer != "":
 		return s.skip(path, v, "skipped: managed by "+writer)
-	case isUnmanaged && v.live != nil && (isUnchanged || v.old == nil || isInjected(path)):
+	case hasUnmanagedValue && wasNotInSpec:
 		return s.skip(path, v, "not set by the spec")
 	case reflect.DeepEqual(v.desired, v.old) && v.desired != nil && s.isApplied:
 		return s.skip(path, v, "changed by admission")
 	case v.desired == nil && !isUnmanaged && s.isApplied && s.State.HasUnknownFields:
 		s.err = fmt.Errorf("a field of the spec that this plugin does not know sets %s: update the plugin", words.Path(path))
-	case nameOf(path) == "imagePullPolicy" && (!isUnmanaged || v.live == nil) && !reflect.DeepEqual(v.desired, v.old):
+	case nameOf(path) == "imagePullPolicy" && !hasUnmanagedValue && !reflect.DeepEqual(v.desired, v.old):
 		if image, _ := s.old.at(field(path[:len(path)-1], "image")).(string); v.old == defaultPullPolicy(image) {
 			return nil
 		}
@@ -123,7 +131,9 @@ func withoutMutation(v versions) any {
 			return strings.TrimPrefix(old, prefix)
 		}
 	}
-	desired, live, old := itemsOf(v.desired), itemsOf(v.live), itemsOf(v.old)
+	desired := itemsOf(v.desired)
+	live := itemsOf(v.live)
+	old := itemsOf(v.old)
 	added := len(live) - len(desired)
 	switch {
 	case len(desired) == 0, added <= 0, added > len(old):
@@ -136,6 +146,7 @@ func withoutMutation(v versions) any {
 	return old[:len(old)-added]
 }
 
+// object implements value for a struct or a map, field by field.
 func (s *selection) object(path fieldpath.Path, parts []fieldpath.PathElement, v versions) any {
 	fields := map[string]any{}
 	for _, part := range parts {
@@ -151,14 +162,21 @@ func (s *selection) object(path fieldpath.Path, parts []fieldpath.PathElement, v
 		for _, key := range *path[len(path)-1].Key {
 			fields[key.Name] = key.Value.Unstructured()
 		}
-	case len(fields) == 0 && v.desired == nil && (len(fieldsOf(v.old)) > 0 || v.live != nil && !s.isOwned(path)):
-		return nil
+	case len(fields) == 0 && v.desired == nil:
+		// An empty object, such as emptyDir, is restored only if it was empty in the revision and is not another writer's.
+		isAddedByOthers := v.live != nil && !s.isOwned(path)
+		if isAddedByOthers || len(fieldsOf(v.old)) > 0 {
+			return nil
+		}
 	}
 	return fields
 }
 
+// list implements value for a keyed list, item by item.
 func (s *selection) list(path fieldpath.Path, parts []fieldpath.PathElement, v versions) any {
-	desired, live, old := groupItems(path, v.desired), groupItems(path, v.live), groupItems(path, v.old)
+	desired := groupItems(path, v.desired)
+	live := groupItems(path, v.live)
+	old := groupItems(path, v.old)
 	var items []any
 	for _, part := range parts {
 		key := part.String()
@@ -201,9 +219,13 @@ func last(items []any) any {
 func (s *selection) isIndivisible(path fieldpath.Path, v versions) bool {
 	if v.desired == nil {
 		isAddedByOthers := v.live != nil && !s.isOwned(path)
-		return isAddedByOthers && (isItem(path) || isUnion(path)) || conversion.KnownWriter(path) != ""
+		if isAddedByOthers && isItemOrUnion(path) {
+			return true
+		}
+		return conversion.KnownWriter(path) != ""
 	}
-	if !isUnion(path) && (isItem(path) || nameOf(path) != "ports") {
+	isPortList := !isItem(path) && nameOf(path) == "ports"
+	if !isUnion(path) && !isPortList {
 		return false
 	}
 	// Another manager may have replaced a desired part, as with one probe handler or port number for another.
@@ -213,6 +235,9 @@ func (s *selection) isIndivisible(path fieldpath.Path, v versions) bool {
 			return partOf(v.desired, part) == nil && partOf(v.live, part) != nil && len(s.foreignOwners(join(path, part))) > 0
 		})
 }
+
+// isItemOrUnion reports whether the parts of a field cannot stay without each other.
+func isItemOrUnion(path fieldpath.Path) bool { return isItem(path) || isUnion(path) }
 
 // isUnion reports whether a field must have exactly one of several parts: a handler, a value or a source.
 func isUnion(path fieldpath.Path) bool {
@@ -229,7 +254,7 @@ func isUnion(path fieldpath.Path) bool {
 // list items, labels and annotations whatever the spec says, and their values change. It fills other fields, such as a
 // memory limit, only if they are empty, so a different value stems from the earlier spec.
 func isInjected(path fieldpath.Path) bool {
-	return isItem(path) || isUnion(path) || managedfields.IsWithin(path, metadataPath)
+	return isItemOrUnion(path) || managedfields.IsWithin(path, metadataPath)
 }
 
 // livePath returns the path that a field of the revision has in the live Deployment.

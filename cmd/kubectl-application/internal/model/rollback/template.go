@@ -64,7 +64,8 @@ func withoutDefaults(path fieldpath.Path, content any) any {
 			rest["protocol"] = string(corev1.ProtocolTCP)
 		}
 		for name, part := range content {
-			if part = withoutDefaults(field(path, name), part); part != nil && !isDefault(field(path, name), part) {
+			part = withoutDefaults(field(path, name), part)
+			if part != nil && !isDefault(field(path, name), part) {
 				rest[name] = part
 			}
 		}
@@ -88,9 +89,14 @@ func isDefault(path fieldpath.Path, content any) bool {
 		return false // the key of a label or a similar map
 	}
 	if fields, isObject := content.(map[string]any); isObject {
+		if len(fields) > 0 {
+			return false
+		}
+		if name == "securityContext" {
+			return parent.Equals(podPath)
+		}
 		// Other empty objects have a meaning, such as emptyDir.
-		return len(fields) == 0 && (name == "securityContext" && parent.Equals(podPath) ||
-			slices.Contains([]string{"metadata", "labels", "annotations", "resources", "limits", "requests"}, name))
+		return slices.Contains([]string{"metadata", "labels", "annotations", "resources", "limits", "requests"}, name)
 	}
 	if content == "" {
 		return slices.Contains([]string{"env.value", "grpc.service", "hostPath.type"}, nameOf(parent)+"."+name)
