@@ -45,6 +45,8 @@ func (t *Tracker) keepDeadline(v Verdict, s *state.State, now time.Time) Verdict
 	if current == nil || !hasOutdatedCompletion(s.Deployment, current) || podhealth.RolloutOf(s.Deployment).Complete {
 		return v
 	}
+
+	// Each pod that is created, becomes ready or becomes available is progress.
 	steps := current.Status.Replicas + current.Status.ReadyReplicas + current.Status.AvailableReplicas
 	if t.advance.replicaSet != current.UID || steps > t.advance.steps {
 		t.advance = advance{replicaSet: current.UID, steps: steps, at: now}

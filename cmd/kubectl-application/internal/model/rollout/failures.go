@@ -17,12 +17,12 @@ import (
 
 // The operator marks a revision as crashed at lower limits than these, so that the mark precedes the rollback.
 const (
-	// maxRestarts, maxLapses and maxUnready end a release with FailFast at once.
+	// maxRestarts, maxOutages and maxUnready end a release with FailFast at once.
 	maxRestarts = 3
-	maxLapses   = 3
+	maxOutages  = 3
 	maxUnready  = time.Minute
-	// lapsesAtTimeout and evictionsAtTimeout fail a release that has not been watched for its whole period.
-	lapsesAtTimeout    = 2
+	// outagesAtTimeout and evictionsAtTimeout fail a release that has not been watched for its whole period.
+	outagesAtTimeout   = 2
 	evictionsAtTimeout = 2
 )
 
@@ -33,19 +33,20 @@ func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*cor
 	}
 	failure := Verdict{Outcome: Failed, isAboutPods: true}
 	if v.Outcome == Pending && v.isAboutPods {
-		if failure.Message = t.crashLoop(s, pods, o.now); failure.Message != "" {
+		failure.Message = t.crashLoop(s, pods, o.now)
+		if failure.Message != "" {
 			return failure
 		}
 	}
 	switch {
-	case t.most(o.deployment, pods, func(l life) bool { return l.lapses >= maxLapses }):
-		failure.Message = fmt.Sprintf("most of its pods have lost their readiness or restarted %d times", maxLapses)
-	case t.most(o.deployment, pods, func(l life) bool { return !l.unreadyAt.IsZero() && o.now.Sub(l.unreadyAt) >= maxUnready }):
+	case t.most(o.deployment, pods, func(h podHistory) bool { return h.outages >= maxOutages }):
+		failure.Message = fmt.Sprintf("most of its pods have lost their readiness or restarted %d times", maxOutages)
+	case t.most(o.deployment, pods, func(h podHistory) bool { return !h.unreadyAt.IsZero() && o.now.Sub(h.unreadyAt) >= maxUnready }):
 		failure.Message = fmt.Sprintf("most of its pods were ready, and have now been unready for %s", maxUnready)
 	default:
 		return v
 	}
-	failure.hasLapsed = true
+	failure.hasStoppedServing = true
 	return failure
 }
 
@@ -54,8 +55,11 @@ func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*cor
 func (t *Tracker) crashLoop(s *state.State, pods []*corev1.Pod, now time.Time) string {
 	for _, pod := range pods {
 		for _, c := range containersOf(pod) {
-			if c.RestartCount >= maxRestarts && podhealth.IsFailing(pod, now) && t.isRecovering(pod, &c, now) &&
-				(t.lives[pod.UID].wasReady || hasDisplacedOldPods(s)) {
+			isLooping := c.RestartCount >= maxRestarts && podhealth.IsFailing(pod, now) && t.isRecovering(pod, &c, now)
+			if !isLooping {
+				continue
+			}
+			if t.histories[pod.UID].wasReady || hasDisplacedOldPods(s) {
 				return fmt.Sprintf("container %s of pod %s has restarted %d times, and is still failing", c.Name, pod.Name, c.RestartCount)
 			}
 		}
@@ -65,10 +69,11 @@ func (t *Tracker) crashLoop(s *state.State, pods []*corev1.Pod, now time.Time) s
 
 // hasDisplacedOldPods reports whether the rollout has scaled the earlier revisions down below the desired count.
 func hasDisplacedOldPods(s *state.State) bool {
-	current, old := revision.Current(s.Deployment, s.ReplicaSets), int32(0)
+	current := revision.Current(s.Deployment, s.ReplicaSets)
 	if current == nil || len(s.ReplicaSets) == 1 {
 		return false
 	}
+	old := int32(0)
 	for i := range s.ReplicaSets {
 		if rs := &s.ReplicaSets[i]; rs.UID != current.UID {
 			old += ptr.Deref(rs.Spec.Replicas, rs.Status.Replicas)
@@ -77,24 +82,24 @@ func hasDisplacedOldPods(s *state.State) bool {
 	return old < ptr.Deref(s.Deployment.Spec.Replicas, 1)
 }
 
-// most reports whether the lives of more than half of a Deployment's desired replicas meet a condition.
-func (t *Tracker) most(d *appsv1.Deployment, pods []*corev1.Pod, meets func(life) bool) bool {
+// most reports whether the histories of more than half of a Deployment's desired replicas meet a condition.
+func (t *Tracker) most(d *appsv1.Deployment, pods []*corev1.Pod, meets func(podHistory) bool) bool {
 	count := int32(0)
 	for _, pod := range pods {
-		if meets(t.lives[pod.UID]) {
+		if meets(t.histories[pod.UID]) {
 			count++
 		}
 	}
 	return count > 0 && 2*count > ptr.Deref(d.Spec.Replicas, 1)
 }
 
-// keepsLapsing reports whether the pods have lapsed too often to pass at the timeout.
-func (t *Tracker) keepsLapsing(o observation, pods []*corev1.Pod) bool {
-	return t.most(o.deployment, pods, func(l life) bool { return l.lapses >= lapsesAtTimeout })
+// hasRepeatedOutages reports whether the pods have had too many outages to pass at the timeout.
+func (t *Tracker) hasRepeatedOutages(o observation, pods []*corev1.Pod) bool {
+	return t.most(o.deployment, pods, func(h podHistory) bool { return h.outages >= outagesAtTimeout })
 }
 
-// explainTimeout adds the lapses and evictions to a verdict that is still pending at the timeout, and blames the pods if they
-// keep lapsing.
+// explainTimeout adds the outages and evictions to a verdict that is still pending at the timeout. After repeated outages,
+// the pods count as its cause.
 func (t *Tracker) explainTimeout(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	if v.Outcome != Pending || t.StableFor == 0 || o.now.Before(t.Deadline()) {
 		return v
@@ -105,8 +110,8 @@ func (t *Tracker) explainTimeout(v Verdict, o observation, pods []*corev1.Pod) V
 	}
 	v.Message += t.interruptions(pods)
 	v.hasEvictions = t.evicted.Len() >= evictionsAtTimeout
-	if t.keepsLapsing(o, pods) && o.imageOwners == "" {
-		v.isAboutPods, v.hasLapsed = true, true
+	if t.hasRepeatedOutages(o, pods) && o.imageOwners == "" {
+		v.isAboutPods, v.hasStoppedServing = true, true
 	}
 	return v
 }
@@ -114,7 +119,7 @@ func (t *Tracker) explainTimeout(v Verdict, o observation, pods []*corev1.Pod) V
 // countEvictions records the evicted pods of the release. Each eviction begins the period again.
 func (t *Tracker) countEvictions(pods []*corev1.Pod, isFirstRead bool, now time.Time) {
 	for _, pod := range pods {
-		if !isEvicted(pod) || t.lives[pod.UID].isOldEviction || t.evicted.Has(pod.UID) {
+		if !isEvicted(pod) || t.histories[pod.UID].isOldEviction || t.evicted.Has(pod.UID) {
 			continue
 		}
 		t.evicted = t.evicted.Union(sets.New(pod.UID))
@@ -126,16 +131,16 @@ func (t *Tracker) countEvictions(pods []*corev1.Pod, isFirstRead bool, now time.
 	}
 }
 
-// interruptions returns the clauses of a message that name the lapses of the pods and the evictions, if there were any.
+// interruptions returns the clauses of a message that name the outages of the pods and the evictions, if there were any.
 func (t *Tracker) interruptions(pods []*corev1.Pod) (text string) {
-	lapses := int32(0)
+	outages := int32(0)
 	for _, pod := range pods {
-		lapses += t.lives[pod.UID].lapses
+		outages += t.histories[pod.UID].outages
 	}
-	if lapses == 1 {
+	if outages == 1 {
 		text = "; a pod has lost its readiness or restarted once"
-	} else if lapses > 1 {
-		text = fmt.Sprintf("; its pods have lost their readiness or restarted %d times", lapses)
+	} else if outages > 1 {
+		text = fmt.Sprintf("; its pods have lost their readiness or restarted %d times", outages)
 	}
 	if n := t.evicted.Len(); n == 1 {
 		text += fmt.Sprintf("; a pod was evicted from its node (Evicted, %s)", t.lastEviction)

@@ -38,6 +38,7 @@ func releasedSpec(application *unstructured.Unstructured) map[string]any {
 func difference(path string, live, applied any) string {
 	switch applied := applied.(type) {
 	case nil:
+		// A null in the manifest sets nothing.
 	case map[string]any:
 		fields, _ := live.(map[string]any)
 		for _, name := range slices.Sorted(maps.Keys(applied)) {

@@ -42,7 +42,7 @@ type Release struct {
 	// IsRollback reduces a conflict on another child to a warning. It requires PodsFirst.
 	IsRollback bool
 	// StableFor is how long the new pods must have been ready without a restart. If IsStableForDefault is set, a slow
-	// liveness probe prolongs that period, and the timeout ends it with success unless the pods keep failing.
+	// probe prolongs that period, and the timeout ends it with success unless the pods keep failing.
 	StableFor          time.Duration
 	IsStableForDefault bool
 	// FailFast fails the release as soon as it is clear that the new pods do not keep serving.
@@ -98,8 +98,8 @@ type Verdict struct {
 	isPaused bool
 	// isAboutPods is set if the spec has reached the Deployment, and the verdict is due to its pods.
 	isAboutPods bool
-	// hasLapsed is set if most pods have stopped serving, even if they are ready at the moment.
-	hasLapsed bool
+	// hasStoppedServing is set if most pods have stopped serving, even if they are ready at the moment.
+	hasStoppedServing bool
 	// hasEvictions is set if the timeout has passed, and evictions have kept the pods from staying up.
 	hasEvictions bool
 }
@@ -114,6 +114,7 @@ func (v Verdict) TimedOut(timeout time.Duration) Verdict {
 	return v
 }
 
+// judge returns the verdict that follows from one read, without the period for which the pods are watched.
 func judge(r Release, o observation) Verdict {
 	app := o.app
 	switch {
@@ -129,18 +130,13 @@ func judge(r Release, o observation) Verdict {
 	if v := obstacle(r, o); v.Outcome == Failed {
 		return v
 	}
+
 	pods, isPending := judgePods(o)
-	if c := blocker(app); c != nil && (c.Reason == v1alpha1.ReasonKindMissing || !r.AllowUnreachable) {
-		v := Verdict{Message: c.Reason + ": " + describe(c), Due: o.blockedSince.Add(gracePeriod)}
-		isOver := !o.now.Before(v.Due)
-		switch {
-		case pods.isAboutPods && (r.PodsFirst || !isOver):
-			return pods
-		case isOver:
-			return fail(v.Message)
+	if c := blocker(app); c != nil {
+		isAllowed := r.AllowUnreachable && c.Reason != v1alpha1.ReasonKindMissing
+		if !isAllowed {
+			return judgeBlocker(r, o, c, pods)
 		}
-		v.Message += fmt.Sprintf(". The release fails if this lasts for %s", gracePeriod)
-		return v
 	}
 	if isPending {
 		return pods
@@ -148,12 +144,31 @@ func judge(r Release, o observation) Verdict {
 	if r.RequirePods && isScaledToZero(o) {
 		return fail(withoutPods(app) + ", and --require-pods is set")
 	}
-	switch c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReachable); {
-	case c == nil, r.AllowUnreachable, c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
+
+	// The pods run. Last, the Service has to lead to them.
+	reachable := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReachable)
+	if reachable == nil || r.AllowUnreachable {
 		return success(o)
-	default:
-		return Verdict{Message: describe(c)}
 	}
+	if reachable.Status != metav1.ConditionTrue || reachable.ObservedGeneration != app.Generation {
+		return Verdict{Message: describe(reachable)}
+	}
+	return success(o)
+}
+
+// judgeBlocker returns the verdict while a kind is missing or a route is rejected. pods is the verdict on the pods alone.
+func judgeBlocker(r Release, o observation, c *metav1.Condition, pods Verdict) Verdict {
+	v := Verdict{Message: c.Reason + ": " + describe(c), Due: o.blockedSince.Add(gracePeriod)}
+	isOver := !o.now.Before(v.Due)
+	waitsForPods := r.PodsFirst || !isOver
+	if pods.isAboutPods && waitsForPods {
+		return pods
+	}
+	if isOver {
+		return fail(v.Message)
+	}
+	v.Message += fmt.Sprintf(". The release fails if this lasts for %s", gracePeriod)
+	return v
 }
 
 // judgePods returns a pending verdict unless the spec is applied, and its pods are available and stay up.
@@ -197,8 +212,10 @@ func blocker(app *v1alpha1.Application) *metav1.Condition {
 // obstacle returns a failure if the current generation cannot roll out without an action of a user.
 func obstacle(r Release, o observation) Verdict {
 	app := o.app
-	ready, stalled := state.CurrentCondition(app, v1alpha1.ConditionReady), state.CurrentCondition(app, v1alpha1.ConditionStalled)
-	isStalled, yields := stalled != nil && stalled.Status == metav1.ConditionTrue, app.Spec.ConflictPolicy == v1alpha1.ConflictYield
+	ready := state.CurrentCondition(app, v1alpha1.ConditionReady)
+	stalled := state.CurrentCondition(app, v1alpha1.ConditionStalled)
+	isStalled := stalled != nil && stalled.Status == metav1.ConditionTrue
+	yields := app.Spec.ConflictPolicy == v1alpha1.ConflictYield
 	resolve := []string{"application", "resolve", app.Name}
 	switch {
 	case app.Spec.Paused && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionSynced):

@@ -20,6 +20,8 @@ import (
 // trusts the status.
 func observe(s *state.State) observation {
 	o := observation{app: s.App, deployment: s.Deployment, podsUnknown: s.Deployment == nil || s.PodsErr != nil}
+
+	// Compute the conflicts of the live children.
 	conflicts := map[string][]ownership.Conflict{}
 	isNameTaken := len(s.Unreadable) > 0
 	for _, child := range s.Children {
@@ -34,6 +36,7 @@ func observe(s *state.State) observation {
 	synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced)
 	o.statusOutdated = synced != nil && synced.Reason == v1alpha1.ReasonResourceExists && !isNameTaken
 
+	// A reported conflict that has ended makes the status outdated. Collect the managers that conflict on the image.
 	image := desired.ImagePath(s.App).String()
 	var owners []managedfields.Manager
 	for _, reported := range s.App.Status.Conflicts {

@@ -57,7 +57,8 @@ func (c restartCounts) next(pods []corev1.Pod, now time.Time) restartCounts {
 	for i := range pods {
 		for _, container := range containersOf(&pods[i]) {
 			key := containerKey{pods[i].UID, container.Name}
-			if after[key] = c[key]; container.RestartCount != c[key].count {
+			after[key] = c[key]
+			if container.RestartCount != c[key].count {
 				after[key] = sighting{count: container.RestartCount, at: now, hasRisen: c != nil}
 			}
 		}
@@ -73,7 +74,10 @@ func (c restartCounts) recent(pods []*corev1.Pod, now time.Time) (latest *restar
 		}
 		for _, container := range containersOf(pod) {
 			at := c[containerKey{pod.UID, container.Name}].restartTime(&container, now)
-			if now.Sub(at) < restartWindow && (latest == nil || at.After(latest.at)) {
+			if now.Sub(at) >= restartWindow {
+				continue
+			}
+			if latest == nil || at.After(latest.at) {
 				latest = &restart{pod: pod.Name, container: &container, at: at}
 			}
 		}
@@ -102,7 +106,9 @@ func (s sighting) restartTime(container *corev1.ContainerStatus, now time.Time) 
 
 func isAboutToRestart(container *corev1.ContainerStatus) bool {
 	state := container.State
-	return state.Waiting != nil && container.LastTerminationState.Terminated != nil || state.Terminated != nil && state.Terminated.ExitCode != 0
+	isBackingOff := state.Waiting != nil && container.LastTerminationState.Terminated != nil
+	hasJustFailed := state.Terminated != nil && state.Terminated.ExitCode != 0
+	return isBackingOff || hasJustFailed
 }
 
 func containersOf(pod *corev1.Pod) []corev1.ContainerStatus {

@@ -19,11 +19,14 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	if t.StableFor == 0 || o.podsUnknown {
 		return v
 	}
+
+	// Choose the pods to watch once the release has rolled out, and again if all of them are gone.
 	isUnwatched := func(pod *corev1.Pod) bool { return !t.watched.Has(pod.UID) }
 	watched := slices.DeleteFunc(slices.Clone(pods), isUnwatched)
 	if len(watched) == 0 && v.Outcome == Succeeded {
 		// The Deployment may still count pods that are gone.
-		if (t.watched != nil || t.evicted.Len() > 0) && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1)) {
+		hasLostPods := t.watched != nil || t.evicted.Len() > 0
+		if hasLostPods && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1)) {
 			return Verdict{Message: "waiting until the missing pods are replaced", isAboutPods: true}
 		}
 		completed := podhealth.RolloutOf(o.deployment).CompletedAt
@@ -33,36 +36,46 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 		t.watched = podsOfRollout(pods, completed)
 		watched = slices.DeleteFunc(slices.Clone(pods), isUnwatched)
 	}
-	lacksOnlyLaterPods := v.Outcome == Pending && v.isAboutPods && blocker(o.app) == nil && o.restart == nil && !t.hasCrashing(pods, o.now)
-	if len(watched) == 0 || v.Outcome != Succeeded && !lacksOnlyLaterPods {
+	if len(watched) == 0 {
 		return v
 	}
 
-	if i := slices.IndexFunc(watched, func(pod *corev1.Pod) bool { return !t.lives[pod.UID].isReady }); i >= 0 {
+	// The period goes on while the release waits only for pods that were added later.
+	isWaitingForPods := v.Outcome == Pending && v.isAboutPods && blocker(o.app) == nil
+	lacksOnlyLaterPods := isWaitingForPods && o.restart == nil && !t.hasCrashing(pods, o.now)
+	if v.Outcome != Succeeded && !lacksOnlyLaterPods {
+		return v
+	}
+
+	if i := slices.IndexFunc(watched, func(pod *corev1.Pod) bool { return !t.histories[pod.UID].isReady }); i >= 0 {
 		return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", watched[i].Name) + counts(o.deployment), isAboutPods: true}
 	}
 	since, _ := t.allUpSince(watched, o.now)
 	p := t.period(watched)
 	v = success(o)
 	v.Message += p.caveat
-	switch due := since.Add(p.length); {
-	case !o.now.Before(due):
+	due := since.Add(p.length)
+	if !o.now.Before(due) {
 		return v
-	case t.IsStableForDefault && !o.now.Before(t.Deadline()) &&
-		!t.hasCrashing(pods, o.now) && !t.keepsLapsing(o, pods) && t.evicted.Len() < evictionsAtTimeout:
-		v.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s%s",
-			o.now.Sub(since).Truncate(time.Second), p.length, t.interruptions(pods))
-		return v
-	default:
-		return Verdict{Message: fmt.Sprintf("waiting until the new pods have been ready for %s%s", p.length, p.reason), Due: due, isAboutPods: true}
 	}
+
+	// The timeout cuts the default period short, unless the pods keep failing.
+	if t.IsStableForDefault && !o.now.Before(t.Deadline()) {
+		keepFailing := t.hasCrashing(pods, o.now) || t.hasRepeatedOutages(o, pods) || t.evicted.Len() >= evictionsAtTimeout
+		if !keepFailing {
+			v.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s%s",
+				o.now.Sub(since).Truncate(time.Second), p.length, t.interruptions(pods))
+			return v
+		}
+	}
+	return Verdict{Message: fmt.Sprintf("waiting until the new pods have been ready for %s%s", p.length, p.reason), Due: due, isAboutPods: true}
 }
 
 // allUpSince returns since when all of the pods have been ready without a restart or an eviction, if all are ready.
 func (t *Tracker) allUpSince(pods []*corev1.Pod, now time.Time) (since time.Time, areReady bool) {
 	since = t.evictedAt
 	for _, pod := range pods {
-		if !t.lives[pod.UID].isReady {
+		if !t.histories[pod.UID].isReady {
 			return time.Time{}, false
 		}
 		if up := t.upSince(pod, now); up.After(since) {
@@ -76,7 +89,8 @@ func (t *Tracker) allUpSince(pods []*corev1.Pod, now time.Time) (since time.Time
 func podsOfRollout(pods []*corev1.Pod, completed time.Time) sets.Set[types.UID] {
 	all, early := sets.Set[types.UID]{}, sets.Set[types.UID]{}
 	for _, pod := range pods {
-		if all.Insert(pod.UID); !pod.CreationTimestamp.After(completed) {
+		all.Insert(pod.UID)
+		if !pod.CreationTimestamp.After(completed) {
 			early.Insert(pod.UID)
 		}
 	}

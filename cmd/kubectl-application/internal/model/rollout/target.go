@@ -17,10 +17,11 @@ import (
 func CheckTarget(s *state.State, target *appsv1.ReplicaSet) error {
 	current := revision.Current(s.Deployment, s.ReplicaSets)
 	for _, r := range rollback.Rank(s) {
+		hasWorked := r.Standing == rollback.Served || r.ReplicaSet.Status.AvailableReplicas > 0
 		switch {
 		case r.ReplicaSet.UID == target.UID:
 			return nil
-		case r.ReplicaSet != current && (r.Standing == rollback.Served || r.ReplicaSet.Status.AvailableReplicas > 0):
+		case r.ReplicaSet != current && hasWorked:
 			return fmt.Errorf("the rollback would skip revision %d, which has worked, and return to revision %d", r.Number, revision.Number(target))
 		}
 	}

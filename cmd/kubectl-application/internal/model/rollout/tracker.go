@@ -24,10 +24,10 @@ type Tracker struct {
 	Timeout time.Duration
 
 	// first is the state at the first read of the release.
-	first    *state.State
-	restarts restartCounts
-	lives    lives
-	advance  advance
+	first     *state.State
+	restarts  restartCounts
+	histories podHistories
+	advance   advance
 	// startFailure outlasts the pods, for the verdict at zero replicas.
 	startFailure startFailure
 	// watched are the pods that have to stay up. It is nil until the release has rolled out, and empty after an eviction.
@@ -47,9 +47,15 @@ func (t *Tracker) Deadline() time.Time { return t.Start.Add(t.Timeout) }
 
 // Pin identifies the release by the first state that it is given. A UID or image that is already set stays.
 func (t *Tracker) Pin(s *state.State) {
-	if t.first == nil && (!t.AwaitSync || t.FileDifference(s) == "") {
-		t.first, t.UID, t.Image = s, cmp.Or(t.UID, s.App.UID), cmp.Or(t.Image, s.App.Spec.Image)
+	if t.first != nil {
+		return
 	}
+	if t.AwaitSync && t.FileDifference(s) != "" {
+		return
+	}
+	t.first = s
+	t.UID = cmp.Or(t.UID, s.App.UID)
+	t.Image = cmp.Or(t.Image, s.App.Spec.Image)
 }
 
 // Judge decides whether the release has succeeded, has failed, or is still in progress, and returns the failures of its
@@ -58,17 +64,20 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	if s == nil {
 		return judge(t.Release, observation{}), nil
 	}
-	if t.Pin(s); t.first == nil {
+	t.Pin(s)
+	if t.first == nil {
 		return Verdict{Message: "waiting until the spec contains the file: they differ at " + t.FileDifference(s)}, nil
 	}
+
+	// Add this read to the history of the pods, and of a blocking condition.
 	o := observe(s)
 	s, conflict := t.setConflictAside(s)
 	o.app = s.App
 	pods := newPods(s)
 	active := activeOf(pods)
 	if !o.podsUnknown {
-		isFirstRead := t.lives == nil
-		t.restarts, t.lives = t.restarts.next(s.Pods, now), t.lives.next(s.Pods, now)
+		isFirstRead := t.histories == nil
+		t.restarts, t.histories = t.restarts.next(s.Pods, now), t.histories.next(s.Pods, now)
 		t.countEvictions(pods, isFirstRead, now)
 		o.restart = t.restarts.recent(pods, now)
 	}
@@ -81,9 +90,15 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	}
 	o.now, o.blockedSince = now, t.blockedSince
 
-	v := t.watch(judge(t.Release, o), o, active)
-	v.isAboutPods = v.isAboutPods && o.imageOwners == ""
-	v = t.explainTimeout(t.keepDeadline(t.failFast(v, s, o, active), s, now), o, active)
+	// Judge this read, and then let each rule that needs earlier reads revise the verdict.
+	v := judge(t.Release, o)
+	v = t.watch(v, o, active)
+	if o.imageOwners != "" {
+		v.isAboutPods = false // the pods do not run the image of this release
+	}
+	v = t.failFast(v, s, o, active)
+	v = t.keepDeadline(v, s, now)
+	v = t.explainTimeout(v, o, active)
 	v = t.awaitResume(v, o)
 	v = t.failAtZero(v, s, o, active)
 	v = t.addConflict(v, s.App, conflict)

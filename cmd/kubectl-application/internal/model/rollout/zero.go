@@ -50,7 +50,7 @@ func (t *Tracker) recordStartFailure(o observation, pods []*corev1.Pod) {
 		return
 	}
 	t.startFailure.cause = ""
-	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return t.lives[pod.UID].isReady }) {
+	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return t.histories[pod.UID].isReady }) {
 		return
 	}
 	for _, pod := range pods {

@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// life is the observed past of a pod. Its times are those of the local clock, except for changedAt.
-type life struct {
+// podHistory is the observed past of a pod. Its times are those of the local clock, except for changedAt.
+type podHistory struct {
 	// readAt is the time of the last observation. isReady, changedAt and restarts are the pod's condition Ready, the time of
 	// that condition's last transition, and the sum of its restart counts at that observation.
 	readAt    time.Time
@@ -25,48 +25,48 @@ type life struct {
 	readyAt  time.Time
 	// restartsToReady is the number of restarts before the pod first became ready, or -1 if that was not observed.
 	restartsToReady int32
-	// lapses counts how often the pod has lost its readiness, or has restarted after it was ready. A loss of readiness and
+	// outages counts how often the pod has lost its readiness, or has restarted after it was ready. A loss of readiness and
 	// the restart that follows it count once. A disruption, such as a reboot, does not count.
-	lapses int32
+	outages int32
 	// unreadyAt is when the pod lost its readiness. It is zero if the pod is ready, or has restarted since.
 	unreadyAt time.Time
 	// isOldEviction is set if the pod had been evicted long before the wait.
 	isOldEviction bool
 }
 
-// lives has the life of each pod of a Deployment. It is nil before the first observation.
-type lives map[types.UID]life
+// podHistories has the history of each pod of a Deployment. It is nil before the first observation.
+type podHistories map[types.UID]podHistory
 
-// next returns the lives after another observation of the pods.
-func (all lives) next(pods []corev1.Pod, now time.Time) lives {
-	after := lives{}
+// next returns the histories after another observation of the pods.
+func (all podHistories) next(pods []corev1.Pod, now time.Time) podHistories {
+	after := podHistories{}
 	for i := range pods {
 		pod := &pods[i]
-		l, isKnown := all[pod.UID]
+		h, isKnown := all[pod.UID]
 		switch ready := state.ReadyCondition(pod); {
 		case all == nil:
-			l = firstSight(pod, now)
+			h = initialHistory(pod, now)
 		case !isKnown:
-			l.restartsToReady = -1
-			l.countLapses(pod, now)
-		case ready.Status == corev1.ConditionTrue && !l.wasReady:
-			l.restartsToReady = restartsOf(pod)
+			h.restartsToReady = -1
+			h.countOutages(pod, now)
+		case ready.Status == corev1.ConditionTrue && !h.wasReady:
+			h.restartsToReady = restartsOf(pod)
 		default:
-			l.countLapses(pod, now)
+			h.countOutages(pod, now)
 		}
-		l.record(pod, now)
-		after[pod.UID] = l
+		h.record(pod, now)
+		after[pod.UID] = h
 	}
 	return after
 }
 
-// firstSight returns the life of a pod at the first read, when only the node's clock can date its past.
-func firstSight(pod *corev1.Pod, now time.Time) life {
-	l := life{restartsToReady: -1, isOldEviction: isEvicted(pod) && podhealth.Inspect(pod, now)[0].Summary == ""}
+// initialHistory returns the history of a pod at the first read, when only the node's clock can date its past.
+func initialHistory(pod *corev1.Pod, now time.Time) podHistory {
+	h := podHistory{restartsToReady: -1, isOldEviction: isEvicted(pod) && podhealth.Inspect(pod, now)[0].Summary == ""}
 	if lost := podhealth.UnreadySince(pod); !lost.IsZero() && !hasRestartedSince(pod, lost) {
-		l.unreadyAt = slices.MinFunc([]time.Time{lost.Add(clockSkew), now}, time.Time.Compare)
+		h.unreadyAt = slices.MinFunc([]time.Time{lost.Add(clockSkew), now}, time.Time.Compare)
 	}
-	return l
+	return h
 }
 
 // hasRestartedSince reports whether a container has started again since a time of the pod's node.
@@ -76,46 +76,62 @@ func hasRestartedSince(pod *corev1.Pod, at time.Time) bool {
 	})
 }
 
-// countLapses adds the lapses since the last observation.
-func (l *life) countLapses(pod *corev1.Pod, now time.Time) {
-	ready, restarts := state.ReadyCondition(pod), restartsOf(pod)-l.restarts
-	isReady, hasChanged := ready.Status == corev1.ConditionTrue, !ready.LastTransitionTime.Time.Equal(l.changedAt)
-	// A pod can also lose and regain its readiness between two reads, or the other way round.
-	hasLostReadiness := l.isReady && (!isReady || hasChanged) || !l.isReady && hasChanged && !podhealth.UnreadySince(pod).IsZero()
-	switch {
-	case podhealth.IsDisrupted(pod):
-		l.unreadyAt = time.Time{}
-		return
-	case hasLostReadiness:
-		l.lapses, l.unreadyAt = l.lapses+1, now
-	case !l.wasReady:
+// countOutages adds the outages since the last observation.
+func (h *podHistory) countOutages(pod *corev1.Pod, now time.Time) {
+	if podhealth.IsDisrupted(pod) {
+		h.unreadyAt = time.Time{}
 		return
 	}
-	if restarts > 0 && l.wasReady {
-		if l.lapses += restarts; !l.unreadyAt.IsZero() {
-			l.lapses--
+
+	// A pod can also lose and regain its readiness between two reads, or the other way round.
+	ready := state.ReadyCondition(pod)
+	isReady := ready.Status == corev1.ConditionTrue
+	hasChanged := !ready.LastTransitionTime.Time.Equal(h.changedAt)
+	var hasLostReadiness bool
+	if h.isReady {
+		hasLostReadiness = !isReady || hasChanged
+	} else {
+		hasLostReadiness = hasChanged && !podhealth.UnreadySince(pod).IsZero()
+	}
+	if !hasLostReadiness && !h.wasReady {
+		return
+	}
+	if hasLostReadiness {
+		h.outages++
+		h.unreadyAt = now
+	}
+
+	// Each restart counts too, except for the one that follows a counted loss of readiness.
+	restarts := restartsOf(pod) - h.restarts
+	if restarts > 0 && h.wasReady {
+		h.outages += restarts
+		if !h.unreadyAt.IsZero() {
+			h.outages--
 		}
 	}
 	if restarts > 0 || isReady {
-		l.unreadyAt = time.Time{}
+		h.unreadyAt = time.Time{}
 	}
 }
 
 // record stores the present state of a pod.
-func (l *life) record(pod *corev1.Pod, now time.Time) {
+func (h *podHistory) record(pod *corev1.Pod, now time.Time) {
 	ready := state.ReadyCondition(pod)
-	isReady, changedAt := ready.Status == corev1.ConditionTrue, ready.LastTransitionTime.Time
-	if isReady && (!l.isReady || !changedAt.Equal(l.changedAt)) {
+	isReady := ready.Status == corev1.ConditionTrue
+	changedAt := ready.LastTransitionTime.Time
+	hasStayedReady := h.isReady && changedAt.Equal(h.changedAt)
+	if isReady && !hasStayedReady {
 		// A node's clock may be wrong in either direction, so the observations bound its time.
-		switch l.readyAt = changedAt; {
+		h.readyAt = changedAt
+		switch {
 		case changedAt.IsZero(), changedAt.After(now):
-			l.readyAt = now
-		case l.lapses > 0 && changedAt.Before(l.readAt):
-			l.readyAt = l.readAt
+			h.readyAt = now
+		case h.outages > 0 && changedAt.Before(h.readAt):
+			h.readyAt = h.readAt
 		}
 	}
-	l.wasReady = l.wasReady || isReady || !podhealth.UnreadySince(pod).IsZero()
-	l.readAt, l.isReady, l.changedAt, l.restarts = now, isReady, changedAt, restartsOf(pod)
+	h.wasReady = h.wasReady || isReady || !podhealth.UnreadySince(pod).IsZero()
+	h.readAt, h.isReady, h.changedAt, h.restarts = now, isReady, changedAt, restartsOf(pod)
 }
 
 func restartsOf(pod *corev1.Pod) (restarts int32) {
@@ -132,7 +148,7 @@ func isEvicted(pod *corev1.Pod) bool {
 
 // upSince returns since when a ready pod has been ready without a restart.
 func (t *Tracker) upSince(pod *corev1.Pod, now time.Time) time.Time {
-	since := t.lives[pod.UID].readyAt
+	since := t.histories[pod.UID].readyAt
 	for _, container := range containersOf(pod) {
 		if at := t.restarts[containerKey{pod.UID, container.Name}].restartTime(&container, now); at.After(since) {
 			since = at
@@ -144,11 +160,13 @@ func (t *Tracker) upSince(pod *corev1.Pod, now time.Time) time.Time {
 // isRecovering reports whether a container has exited, and has not been seen to recover. It has recovered once it has outlived
 // its previous run, twice over if it has restarted more than once, or once it has made its pod ready for the first time.
 func (t *Tracker) isRecovering(pod *corev1.Pod, container *corev1.ContainerStatus, now time.Time) bool {
-	running, last := container.State.Running, container.LastTerminationState.Terminated
-	if running == nil || last == nil || t.lives[pod.UID].restartsToReady == restartsOf(pod) {
+	running := container.State.Running
+	last := container.LastTerminationState.Terminated
+	if running == nil || last == nil || t.histories[pod.UID].restartsToReady == restartsOf(pod) {
 		return isAboutToRestart(container)
 	}
-	started, lifetime := running.StartedAt.Time, last.FinishedAt.Sub(last.StartedAt.Time)
+	started := running.StartedAt.Time
+	lifetime := last.FinishedAt.Sub(last.StartedAt.Time)
 	if seen := t.restarts[containerKey{pod.UID, container.Name}]; seen.hasRisen {
 		started = seen.at
 	}
@@ -163,7 +181,8 @@ func (t *Tracker) hasCrashing(pods []*corev1.Pod, now time.Time) bool {
 // hasUnready reports whether one of the pods is failing with a container that has started, and is not ready.
 func hasUnready(pods []*corev1.Pod, now time.Time) bool {
 	return hasFailing(pods, now, func(_ *corev1.Pod, c *corev1.ContainerStatus) bool {
-		return !c.Ready && (c.State.Running != nil || c.RestartCount > 0)
+		hasStarted := c.State.Running != nil || c.RestartCount > 0
+		return hasStarted && !c.Ready
 	})
 }
 

@@ -26,7 +26,7 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 		return errors.New("it was deleted")
 	case t.isSuperseded(s):
 		return errors.New("its spec is no longer that of this release")
-	case s.App.Spec.Paused || s.Deployment != nil && s.Deployment.Spec.Paused:
+	case isPaused(s):
 		return errors.New("it is paused")
 	case v.HasNoPods:
 		return errors.New("it is scaled to zero")
@@ -41,9 +41,14 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 	if current == nil {
 		return errors.New("its Deployment has no ReplicaSet for this release")
 	}
+
+	// Unless the pods have stopped serving, the failure may have another cause.
 	s, _ = t.setConflictAside(s)
 	pods := activeOf(newPods(s))
-	hasStopped := v.hasLapsed || s.PodsErr == nil && t.hasCrashing(pods, now)
+	hasStopped := v.hasStoppedServing
+	if !hasStopped && s.PodsErr == nil {
+		hasStopped = t.hasCrashing(pods, now)
+	}
 	switch {
 	case !hasStopped && v.hasEvictions && !hasUnready(pods, now):
 		return errors.New("its pods were evicted, and their nodes may be the cause")
@@ -54,16 +59,30 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 	case !hasStopped && t.Timeout == 0 && !slices.ContainsFunc(pods, hasFailed) && state.CurrentCondition(s.App, v1alpha1.ConditionStalled) == nil:
 		return errors.New("no pod has failed, and --timeout=0 gave the rollout no time")
 	}
+
+	// A revision that has rolled out is undone only if its containers fail.
 	hasRolledOut, err := t.checkAge(s, current)
-	switch {
-	case err != nil, !hasRolledOut && t.watched == nil, hasStopped, hasUnready(pods, now):
+	if err != nil {
 		return err
+	}
+	switch {
+	case !hasRolledOut && t.watched == nil:
+		return nil // the rollout itself has failed
+	case hasStopped || hasUnready(pods, now):
+		return nil
 	case current.Status.AvailableReplicas > 0:
 		return fmt.Errorf("revision %d has rolled out, and only additional pods are missing", revision.Number(current))
 	case s.PodsErr == nil && !slices.ContainsFunc(pods, hasFailedContainer):
 		return fmt.Errorf("revision %d has rolled out, and none of its containers is failing", revision.Number(current))
 	}
 	return nil
+}
+
+func isPaused(s *state.State) bool {
+	if s.App.Spec.Paused {
+		return true
+	}
+	return s.Deployment != nil && s.Deployment.Spec.Paused
 }
 
 // hasFailedContainer reports whether a container of a pod cannot start. It is false if the fault lies with the node.
@@ -75,7 +94,8 @@ func hasFailedContainer(pod *corev1.Pod) bool {
 // checkAge returns an error unless the current revision is new with this release. It also reports whether the revision
 // has rolled out, as one does whose pods are ready between their crashes.
 func (t *Tracker) checkAge(s *state.State, current *appsv1.ReplicaSet) (hasRolledOut bool, err error) {
-	number, history := revision.Number(current), s.App.Status.History
+	number := revision.Number(current)
+	history := s.App.Status.History
 	// The span reaches back before the wait, because a rollout can finish between the apply and the first read.
 	span := t.Start.Add(-t.Timeout).Truncate(time.Second)
 	tooOld := func(at time.Time) error {
@@ -101,19 +121,33 @@ func (t *Tracker) checkAge(s *state.State, current *appsv1.ReplicaSet) (hasRolle
 	}
 
 	// An older CRD or operator keeps no history, and the latest rollout may not be recorded yet.
-	written, completed := specTime(t.first.App), podhealth.RolloutOf(s.Deployment).CompletedAt
+	written := specTime(t.first.App)
+	completed := podhealth.RolloutOf(s.Deployment).CompletedAt
 	if hasOutdatedCompletion(s.Deployment, current) {
 		completed = time.Time{}
 	}
-	isCreatedForSpec := !written.IsZero() && !current.CreationTimestamp.Time.Before(written)
+	isComplete := !completed.IsZero()
+	hasNoPods := current.Status.AvailableReplicas == 0
+
+	// The rollout is unfinished while old pods run, or if it looks so and a history lacks it.
 	hasOldPods := slices.ContainsFunc(s.ReplicaSets, func(rs appsv1.ReplicaSet) bool { return rs.UID != current.UID && rs.Status.Replicas > 0 })
-	switch hasNoPods := current.Status.AvailableReplicas == 0; {
-	case hasOldPods, len(history) > 0 && (completed.IsZero() || hasNoPods):
+	if hasOldPods {
 		return false, nil
-	case !completed.IsZero() && (completed.Before(span) || completed.Before(written)):
+	}
+	looksUnfinished := !isComplete || hasNoPods
+	if looksUnfinished && len(history) > 0 {
+		return false, nil
+	}
+
+	// Otherwise only the times tell whether the revision belongs to this release.
+	predatesRelease := completed.Before(span) || completed.Before(written)
+	if isComplete && predatesRelease {
 		return true, tooOld(completed)
-	case isCreatedForSpec && (!completed.IsZero() || hasNoPods || !current.CreationTimestamp.Time.Before(span)):
-		return !completed.IsZero(), nil
+	}
+	isCreatedForSpec := !written.IsZero() && !current.CreationTimestamp.Time.Before(written)
+	mayHaveServedEarlier := !isComplete && !hasNoPods && current.CreationTimestamp.Time.Before(span)
+	if isCreatedForSpec && !mayHaveServedEarlier {
+		return isComplete, nil
 	}
 	return false, fmt.Errorf("revision %d may have rolled out before this release, and status.history does not tell", number)
 }
