@@ -70,7 +70,8 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, option
 	var seen []string
 	for isFirst := true; ; isFirst = false {
 		var err error
-		if child, err = child.After(k.Edited); err != nil {
+		child, err = child.After(k.Edited)
+		if err != nil {
 			return err
 		}
 		conflicting, err := selection.Conflicts(child)
@@ -84,7 +85,8 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, option
 		resolved := false
 		for _, field := range conflicting {
 			seen = append(seen, field.Field)
-			if resolved = k.resolveOne(child, field, options); resolved {
+			resolved = k.resolveOne(child, field, options)
+			if resolved {
 				break // plan again, because the edit may have ended other conflicts too
 			}
 			k.Unresolved = append(k.Unresolved, Unresolved{child.Object, field.Field})
@@ -136,7 +138,8 @@ func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, 
 // endsConflicts reports whether an edit ends the conflicts on the fields. It also checks the Application that the API
 // server would store, because an older CustomResourceDefinition or a policy may drop the change.
 func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options KeepOptions, fields ...string) bool {
-	if k.checks++; k.checks > maxChecks {
+	k.checks++
+	if k.checks > maxChecks {
 		return false
 	}
 	if !isResolved(child, edit.Edited, fields) {
@@ -282,7 +285,8 @@ func (c *conflict) each(do func(source desired.Source, live any) (*Edit, error))
 	var edits []*Edit
 	for _, path := range c.affectedPaths() {
 		source, exists := c.child.Source(path)
-		if exists = exists && source.Held; c.against == nil {
+		exists = exists && source.Held
+		if c.against == nil {
 			source, exists = desired.SourcesOf(c.child.App).ToSet(c.child.Object.GroupVersionKind().Kind, path)
 		}
 		if !exists || !source.Copied {

@@ -55,7 +55,8 @@ func (c *conflict) setForChild(source desired.Source, value any) (*Edit, error) 
 		return set(c.application, source, value)
 	}
 	var err error
-	if source.Path, err = ownLabel(c.child.Object, source); err != nil {
+	source.Path, err = ownLabel(c.child.Object, source)
+	if err != nil {
 		return nil, err
 	}
 	return add(c.application, source, value)

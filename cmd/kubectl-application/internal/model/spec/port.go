@@ -62,8 +62,10 @@ func (c *conflict) portAt(item fieldpath.Path) *shortPort {
 	image := desired.ImagePath(c.child.App)
 	inContainer := slices.Concat(image[:len(image)-1], fieldpath.MakePathOrDie("ports"))
 	for _, p := range shortPorts(c.child.App) {
-		if c.child.Object == appobject.Service && p.ServicePort != nil && item.Equals(p.inService()) ||
-			c.child.Object == appobject.Deployment && item.Equals(append(inContainer.Copy(), portItem("containerPort", int64(p.Port.Port), p.Protocol))) {
+		isServicePort := c.child.Object == appobject.Service && p.ServicePort != nil && item.Equals(p.inService())
+		isContainerPort := c.child.Object == appobject.Deployment &&
+			item.Equals(append(inContainer.Copy(), portItem("containerPort", int64(p.Port.Port), p.Protocol)))
+		if isServicePort || isContainerPort {
 			return &p
 		}
 	}
@@ -146,7 +148,8 @@ func (c *conflict) renumber(port *shortPort, item fieldpath.PathElement) []Step 
 func (c *conflict) besideService(port *shortPort, number int64, protocol corev1.Protocol, steps []Step) []Step {
 	app, live := c.child.App, c.livePortOfService(port)
 	liveProtocol, _ := live["protocol"].(string)
-	isByNumber := (port.Name == "" || app.Spec.TargetPortsByNumber) && !c.isInPartialService(port.inService("targetPort"))
+	generatesNumber := port.Name == "" || app.Spec.TargetPortsByNumber
+	isByNumber := generatesNumber && !c.isInPartialService(port.inService("targetPort"))
 	switch {
 	case protocol != port.Protocol && string(protocol) != liveProtocol, isByNumber && live["targetPort"] != number:
 		return nil
@@ -210,7 +213,8 @@ func (c *conflict) switchTargets() []Step {
 			target = port.Name
 		}
 		path := port.inService("targetPort")
-		if target != c.child.LiveAt(path) && (port.Name != "" || path.Equals(c.path)) {
+		isAffected := port.Name != "" || path.Equals(c.path)
+		if isAffected && target != c.child.LiveAt(path) {
 			return nil
 		}
 	}

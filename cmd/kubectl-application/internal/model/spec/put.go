@@ -90,7 +90,8 @@ func put(content any, path fieldpath.Path, value any) any {
 		if fields == nil {
 			fields = map[string]any{}
 		}
-		if fields[*name] = put(fields[*name], path[1:], value); fields[*name] == nil {
+		fields[*name] = put(fields[*name], path[1:], value)
+		if fields[*name] == nil {
 			delete(fields, *name)
 		}
 		if len(fields) == 0 {
