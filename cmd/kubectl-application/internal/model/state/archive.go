@@ -21,7 +21,8 @@ type archive struct {
 
 func (a *archive) add(object *unstructured.Unstructured) (err error) {
 	if a.objects == nil {
-		if a.compressor, err = flate.NewWriter(nil, flate.BestSpeed); err != nil {
+		a.compressor, err = flate.NewWriter(nil, flate.BestSpeed)
+		if err != nil {
 			return err
 		}
 		a.objects = map[client.ObjectKey][]byte{}

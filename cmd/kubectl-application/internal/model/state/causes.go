@@ -28,7 +28,8 @@ func (s *State) PodCauses(pods []*corev1.Pod, now time.Time) []PodCause {
 	var active, ended []PodCause
 	for _, pod := range pods {
 		f := slices.MaxFunc(podhealth.Inspect(pod, now), podhealth.Compare) // without a summary, it is the pod's current state
-		isCertain := f.Failing && f.Reason != "" || f.Exit != nil
+		hasFailureReason := f.Failing && f.Reason != ""
+		isCertain := hasFailureReason || f.Exit != nil
 		switch {
 		case podhealth.HasEnded(pod):
 			if f.Summary != "" {
@@ -38,9 +39,11 @@ func (s *State) PodCauses(pods []*corev1.Pod, now time.Time) []PodCause {
 			active = append(active, PodCause{f, pod})
 		}
 	}
-	if d := s.Deployment; len(active) == 0 && d != nil &&
-		(d.Status.UnavailableReplicas > 0 || d.Status.AvailableReplicas < ptr.Deref(d.Spec.Replicas, 1)) {
-		active = ended
+	if d := s.Deployment; len(active) == 0 && d != nil {
+		lacksReplicas := d.Status.UnavailableReplicas > 0 || d.Status.AvailableReplicas < ptr.Deref(d.Spec.Replicas, 1)
+		if lacksReplicas {
+			active = ended
+		}
 	}
 	slices.SortFunc(active, func(a, b PodCause) int {
 		return cmp.Or(podhealth.Compare(b.Finding, a.Finding), cmp.Compare(a.Pod.Name, b.Pod.Name))

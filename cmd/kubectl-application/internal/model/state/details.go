@@ -58,7 +58,8 @@ func (s *State) readPodEvents(ctx context.Context, c *kube.Client) {
 		var last *corev1.Event
 		for n := range events.Items {
 			e := &events.Items[n]
-			if e.Type == corev1.EventTypeWarning && e.Reason != "FailedScheduling" && (last == nil || last.LastTimestamp.Before(&e.LastTimestamp)) {
+			isNewer := last == nil || last.LastTimestamp.Before(&e.LastTimestamp)
+			if e.Type == corev1.EventTypeWarning && e.Reason != "FailedScheduling" && isNewer {
 				last = e
 			}
 		}
@@ -123,7 +124,9 @@ func ReadEndpoints(ctx context.Context, c *kube.Client, all ...*State) {
 // all target ports, and for the second IP family, which lists each pod again.
 func carriesTraffic(slice *discoveryv1.EndpointSlice, service *corev1.Service) bool {
 	families := service.Spec.IPFamilies
-	return (len(slice.Ports) > 0 || len(service.Spec.Ports) == 0) && (len(families) == 0 || string(slice.AddressType) == string(families[0]))
+	hasPorts := len(slice.Ports) > 0 || len(service.Spec.Ports) == 0
+	isFirstFamily := len(families) == 0 || string(slice.AddressType) == string(families[0])
+	return hasPorts && isFirstFamily
 }
 
 // ReadEvents reads the Events of the Application and its children, in one request for each of their names.

@@ -46,7 +46,8 @@ func SeverityOfDeployment(deployment *appsv1.Deployment) Severity {
 	isComplete := slices.ContainsFunc(deployment.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
 		return c.Type == appsv1.DeploymentProgressing && c.Reason == "NewReplicaSetAvailable"
 	})
-	if summary == NotAvailable && (!isComplete || deployment.Status.ReadyReplicas > 0) {
+	mayBeStarting := !isComplete || deployment.Status.ReadyReplicas > 0
+	if summary == NotAvailable && mayBeStarting {
 		return Notice
 	}
 	return SeverityOf(summary)
