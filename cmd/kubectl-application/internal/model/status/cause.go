@@ -54,10 +54,12 @@ func (r *Report) mainProblem(s *state.State, sync problem) problem {
 // operator has yet to act, so that alone is not a failure.
 func (r *Report) syncProblem(s *state.State) problem {
 	synced := state.CurrentCondition(s.App, v1alpha1.ConditionSynced)
+	reportsProblem := synced != nil && synced.Status != metav1.ConditionTrue
+	isOnlyPaused := synced != nil && r.InSync && synced.Reason == v1alpha1.ReasonPaused
 	switch {
 	case !s.App.DeletionTimestamp.IsZero():
 		return problem{state.Terminating, state.Notice, cmp.Or(r.Message, "The Application is being deleted")}
-	case synced != nil && (synced.Status != metav1.ConditionTrue || r.InSync && synced.Reason == v1alpha1.ReasonPaused):
+	case reportsProblem || isOnlyPaused:
 		return problem{synced.Reason, state.SeverityOf(synced.Reason), synced.Message}
 	case r.InSync:
 		return problem{}

@@ -30,6 +30,11 @@ type Next struct {
 	Command string `json:"command"`
 }
 
+// mayRollBack reports whether there is an earlier revision, or the revisions could not be read.
+func mayRollBack(s *state.State) bool {
+	return s.ReplicaSetsErr != nil || rollback.HasEarlierRevision(s)
+}
+
 // next returns the command to recommend, or nil if there is nothing to do. The cases are ordered so that a problem
 // precedes the problems that it can cause or block.
 func next(target shell.Target, s *state.State, r *Report) *Next {
@@ -55,8 +60,7 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("see the pending changes, and whether the API server accepts them", "application", "diff", name)
 	case len(r.Pods) > 0 && r.Pods[0].node != "" && podCause(r.Pods[0].Cause) == causeNodeNotReady:
 		return do("see why the node is not ready", "describe", "node/"+r.Pods[0].node)
-	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas &&
-		(s.ReplicaSetsErr != nil || rollback.HasEarlierRevision(s)):
+	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas && mayRollBack(s):
 		return do("correct the spec, or return to an earlier revision", "application", "rollback", name)
 	case len(r.Pods) > 0 && r.Pods[0].logs != nil:
 		return do("see why the container terminated", r.Pods[0].logs...)
@@ -68,9 +72,10 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return nextForRejection(s, do)
 	case len(r.Warnings) > 0:
 		return &r.Warnings[0].Remedy
-	case (r.Rollout == state.Stuck || r.Rollout == state.NotAvailable) && unready(s.Pods) != "":
-		return do("see why the pod is not ready", "describe", "pod/"+unready(s.Pods))
 	case r.Rollout == state.Stuck || r.Rollout == state.NotAvailable:
+		if pod := unready(s.Pods); pod != "" {
+			return do("see why the pod is not ready", "describe", "pod/"+pod)
+		}
 		return do("see why pods are missing", "describe", "replicasets", "--selector="+s.App.Status.Selector)
 	case r.Rollout == state.Paused && isPausedBySpec(s):
 		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)

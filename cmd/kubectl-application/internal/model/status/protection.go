@@ -23,7 +23,9 @@ func unprotected(target shell.Target, s *state.State) (all []Warning) {
 	var inApplySet []string
 	isApplySetInSpec := false
 	for _, child := range s.Children {
-		isApplySetInSpec = isApplySetInSpec || child.Intent != nil && tools.IsInApplySet(child.Intent.Object())
+		if child.Intent != nil && tools.IsInApplySet(child.Intent.Object()) {
+			isApplySetInSpec = true
+		}
 		if child.Intent == nil || child.Live == nil || !takeover.IsAdopted(child) {
 			continue
 		}

@@ -84,8 +84,9 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 		if synced.ObservedGeneration != s.App.Generation && synced.Status == metav1.ConditionTrue {
 			r.Message = "" // the message is about an older spec
 		}
-		r.InSync = synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation && s.App.DeletionTimestamp.IsZero() &&
-			(len(conflicting) == 0 || !ConflictsBlockSync(s.App)) &&
+		reportsSynced := synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation
+		isBlocked := len(conflicting) > 0 && ConflictsBlockSync(s.App)
+		r.InSync = reportsSynced && s.App.DeletionTimestamp.IsZero() && !isBlocked &&
 			!slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
 	}
 	sync := r.syncProblem(s)
@@ -186,7 +187,8 @@ func (r *Report) Images() string {
 func ConflictsBlockSync(app *v1alpha1.Application) bool {
 	stalled := state.CurrentCondition(app, v1alpha1.ConditionStalled)
 	reasons := []string{v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldConflict, v1alpha1.ReasonOwnershipLost}
-	return app.Spec.ConflictPolicy != v1alpha1.ConflictYield || stalled != nil && slices.Contains(reasons, stalled.Reason)
+	isStalledByConflict := stalled != nil && slices.Contains(reasons, stalled.Reason)
+	return app.Spec.ConflictPolicy != v1alpha1.ConflictYield || isStalledByConflict
 }
 
 // isBehind reports whether a desired child is missing or still needs an apply. It checks the live object, because the

@@ -136,7 +136,10 @@ func yielded(target shell.Target, s *state.State, conflicting []conflicts.Confli
 	for i := range conflicting {
 		c := &conflicting[i]
 		isAbandoned := slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool { return o.Identity().IsOneTime() || o.Identity() == record.Kept })
-		if c.Object.IsChild() && (isAbandoned || c.Path.Equals(desired.ImagePath(s.App))) {
+		if !c.Object.IsChild() {
+			continue
+		}
+		if isAbandoned || c.Path.Equals(desired.ImagePath(s.App)) {
 			fields = append(fields, c.Path)
 		}
 	}
