@@ -53,7 +53,7 @@ func WhyPending(child *children.Child, timedOut bool) error {
 	switch {
 	case app.Spec.Paused:
 		return fmt.Errorf("the operator does not adopt %s while the Application is paused", child.Reference())
-	case failed && (timedOut || synced.Reason == v1alpha1.ReasonFieldConflict || synced.Reason == v1alpha1.ReasonInvalid):
+	case failed && timedOut, failed && synced.Reason == v1alpha1.ReasonFieldConflict, failed && synced.Reason == v1alpha1.ReasonInvalid:
 		return fmt.Errorf("the operator has not adopted %s: %s", child.Reference(), synced.Message)
 	case timedOut:
 		return fmt.Errorf("timed out waiting for the operator to adopt %s; check that it is running", child.Reference())
