@@ -77,7 +77,8 @@ func (r *AppliedFile) applyServerSide(ctx context.Context, c *kube.Client, live,
 	r.Application = config.DeepCopy()
 	err := c.DryRunApply(ctx, wire.NewConfiguration(r.Application, r.Application), r.Method.Manager)
 	conflicts := apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict)
-	if live == nil || err != nil && !conflicts {
+	failsOtherwise := err != nil && !conflicts
+	if live == nil || failsOtherwise {
 		return err
 	}
 	migrates := slices.ContainsFunc(managedfields.Recorded(live), tools.IsClientSide)
@@ -111,7 +112,8 @@ func (r *AppliedFile) applyClientSide(ctx context.Context, c *kube.Client, live,
 	if err != nil {
 		return fmt.Errorf("comparing with the annotation %s: %w", corev1.LastAppliedConfigAnnotation, err)
 	}
-	if r.Application, err = mergeClientSide(previous, config, live, true); err != nil {
+	r.Application, err = mergeClientSide(previous, config, live, true)
+	if err != nil {
 		return err
 	}
 	return c.DryRunPatch(ctx, r.Application, client.MergeFrom(withoutOwners(live)), tools.ClientSideManager)

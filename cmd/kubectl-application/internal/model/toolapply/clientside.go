@@ -114,9 +114,14 @@ func (p *prediction) restoreStringData(previous map[string]any) {
 	usesText, usesData := p.manifest.Object["stringData"] != nil, p.manifest.Object["data"] != nil
 	texts := map[string]any{}
 	for _, entry := range p.Method.Deployed(p.Live) {
-		mayBeText := entry.Operation == metav1.ManagedFieldsOperationUpdate && (usesText || !usesData)
+		hasOnlyData := usesData && !usesText
+		mayBeText := entry.Operation == metav1.ManagedFieldsOperationUpdate && !hasOnlyData
 		for path := range entry.Fields.All() {
-			if len(path) == 2 && (path[0].Equals(stringDataField) || mayBeText && path[0].Equals(dataField)) {
+			if len(path) != 2 {
+				continue
+			}
+			isAssumedText := mayBeText && path[0].Equals(dataField)
+			if path[0].Equals(stringDataField) || isAssumedText {
 				texts[nameOf(path)] = ""
 			}
 		}
@@ -170,7 +175,8 @@ func mergeClientSide(previous map[string]any, next, live *unstructured.Unstructu
 func mergeStrategically(previous, next, live map[string]any, typed runtime.Object) (merged map[string]any, err error) {
 	var encoded [3][]byte
 	for n, object := range []map[string]any{previous, next, live} {
-		if encoded[n], err = json.Marshal(object); err != nil {
+		encoded[n], err = json.Marshal(object)
+		if err != nil {
 			return nil, err
 		}
 	}

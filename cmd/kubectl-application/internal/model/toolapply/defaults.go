@@ -47,5 +47,6 @@ func isDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 
 // isRestored reports whether the API server sets a field again after an apply has removed it.
 func isRestored(live *unstructured.Unstructured, path fieldpath.Path) bool {
-	return isBuiltIn(live) && nameOf(path) == "rollingUpdate" || isDefault(live, path)
+	isRollingUpdate := isBuiltIn(live) && nameOf(path) == "rollingUpdate"
+	return isRollingUpdate || isDefault(live, path)
 }

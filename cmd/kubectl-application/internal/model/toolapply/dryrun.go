@@ -91,7 +91,9 @@ func (p *prediction) admitOrBlame(ctx context.Context, merged *unstructured.Unst
 		if len(finding.Owners) == 0 {
 			finding.Owners = unmigrated.Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, part) })
 			finding.NeedsMigration = len(finding.Owners) > 0
-			if changed := p.changedField(part[:len(part)-1]); changed != nil && (!finding.NeedsMigration || isRestored(p.Live, part)) {
+			changed := p.changedField(part[:len(part)-1])
+			migrationRemovesIt := finding.NeedsMigration && !isRestored(p.Live, part)
+			if changed != nil && !migrationRemovesIt {
 				finding.Excludes, finding.NeedsPatch = changed, true
 			}
 		}

@@ -71,7 +71,8 @@ func (p *prediction) isReported(path fieldpath.Path) bool {
 // corrections count as another manager.
 func (p *prediction) others() managedfields.Entries {
 	return p.owners.Filter(func(e managedfields.Entry) bool {
-		return (!p.Method.Wrote(e) || p.Method.IsCorrection(e)) && e.Subresource != "status"
+		isOther := !p.Method.Wrote(e) || p.Method.IsCorrection(e)
+		return isOther && e.Subresource != "status"
 	})
 }
 
@@ -91,7 +92,11 @@ func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 		path := field.Conflicts[0].Path
 		owners := p.owners.Filter(func(e managedfields.Entry) bool {
 			return slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool {
-				return c.Owner() == e.Manager && c.APIVersion == e.APIVersion && (p.blocks(c) || p.Method.Overwrites() && !p.Method.Wrote(e))
+				if c.Owner() != e.Manager || c.APIVersion != e.APIVersion {
+					return false
+				}
+				isOverwritten := p.Method.Overwrites() && !p.Method.Wrote(e)
+				return p.blocks(c) || isOverwritten
 			})
 		})
 		if len(owners) == 0 {
@@ -99,13 +104,16 @@ func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 		}
 		finding := p.finding(Fails, path, owners)
 		// A path of another API version may not exist in this one.
-		finding.SameValue = equal(ownership.ValueAt(after.Object, storedPath(p.Live, path)), finding.Live) && (finding.Live != nil || finding.InManifest)
+		exists := finding.Live != nil || finding.InManifest
+		finding.SameValue = exists && equal(ownership.ValueAt(after.Object, storedPath(p.Live, path)), finding.Live)
 		if !p.Method.Overwrites() {
-			if finding.IsRepeated = slices.ContainsFunc(p.repetitions(p.Live), path.Equals); finding.IsRepeated {
+			finding.IsRepeated = slices.ContainsFunc(p.repetitions(p.Live), path.Equals)
+			if finding.IsRepeated {
 				finding.Live, finding.SameValue = lastOccurrence(p.Live.Object, path), false
 			}
 			p.add(finding)
-		} else if finding.Effect = Overwritten; !finding.SameValue {
+		} else if !finding.SameValue {
+			finding.Effect = Overwritten
 			p.add(finding)
 		}
 	}
@@ -139,14 +147,17 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 	foreign := p.others().Filter(func(e managedfields.Entry) bool { return !p.Method.IsCorrection(e) })
 	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(foreign.AllFields())
 	for path := range foreign.AllFields().All() {
-		if stored := storedPath(p.Live, path); !stored.Equals(path) && (changes.Modified.Has(stored) || changes.Removed.Has(stored)) {
+		stored := storedPath(p.Live, path)
+		isChanged := changes.Modified.Has(stored) || changes.Removed.Has(stored)
+		if !stored.Equals(path) && isChanged {
 			p.add(p.finding(Overwritten, path, p.othersWithin(path)))
 		}
 	}
 	for path := range lost.All() {
 		isRemoved := !changes.Modified.Has(path)
-		if path.Equals(tools.LastAppliedPath) || isRemoved && isDefault(p.Live, path) ||
-			path.Equals(ReplicasPath) && ownership.ValueAt(p.stored.Object, path) == nil {
+		isRemovedDefault := isRemoved && isDefault(p.Live, path)
+		isOmittedCount := path.Equals(ReplicasPath) && ownership.ValueAt(p.stored.Object, path) == nil
+		if path.Equals(tools.LastAppliedPath) || isRemovedDefault || isOmittedCount {
 			continue
 		}
 		if ownership.IsKey(path) {
@@ -155,12 +166,15 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 		// Report a deleted part as a whole, unless the tool deletes it because it has left the manifest.
 		part := p.partOf(path)
 		isDropped := managedfields.Holds(p.owners.Filter(p.Method.Wrote).AllFields(), part)
-		if ownership.ValueAt(after.Object, part) == nil && (!isDropped || p.others().AllFields().Has(part)) {
-			path = part
+		if ownership.ValueAt(after.Object, part) == nil {
+			if !isDropped || p.others().AllFields().Has(part) {
+				path = part
+			}
 		}
 		finding := p.finding(Overwritten, path, p.othersWithin(path))
-		finding.NeedsOwner = !slices.ContainsFunc(finding.Owners, func(e managedfields.Entry) bool { return !p.Method.Absorbs(e) }) &&
-			(finding.InManifest || !isDropped || path.Equals(part))
+		absorbsAllOwners := !slices.ContainsFunc(finding.Owners, func(e managedfields.Entry) bool { return !p.Method.Absorbs(e) })
+		leavesWithParent := isDropped && !finding.InManifest && !path.Equals(part)
+		finding.NeedsOwner = absorbsAllOwners && !leavesWithParent
 		p.add(finding)
 	}
 }
@@ -195,7 +209,11 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 		if path[len(path)-1].Key == nil {
 			finding.Owners = finding.Owners.Filter(func(e managedfields.Entry) bool { return e.Fields.Leaves().Has(path) && !p.Method.Absorbs(e) })
 		}
-		if isCopy && !p.isOthersKey(path[1]) || !isCopy && len(finding.Owners) > 0 {
+		isLeftover := len(finding.Owners) > 0
+		if isCopy {
+			isLeftover = !p.isOthersKey(path[1])
+		}
+		if isLeftover {
 			p.add(finding)
 		}
 	}
@@ -205,7 +223,8 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 // bookkeeping of controllers, such as their finalizers.
 func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 	parts := p.partsOutsideManifest(after, p.others(), func(owner managedfields.Entry, path fieldpath.Path) bool {
-		isBookkeeping := owner.Name == managedfields.Autoscaler.Name && owner.Subresource == "" || path.Equals(tools.LastAppliedPath) ||
+		isFromController := owner.Name == managedfields.Autoscaler.Name && owner.Subresource == ""
+		isBookkeeping := isFromController || path.Equals(tools.LastAppliedPath) ||
 			managedfields.IsWithin(path, finalizersPath) || managedfields.IsWithin(path, ownerReferencesPath)
 		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.Absorbs(owner)
 	})
@@ -252,6 +271,11 @@ func (p *prediction) partOf(path fieldpath.Path) fieldpath.Path {
 // isCollection reports whether a path names a map whose entries are independent of each other.
 func isCollection(path fieldpath.Path) bool {
 	name := path[len(path)-1].FieldName
-	return name != nil && (slices.Contains([]string{"metadata", "labels", "annotations"}, *name) ||
-		len(path) == 1 && slices.Contains([]string{"spec", "data", "binaryData", "stringData"}, *name))
+	if name == nil {
+		return false
+	}
+	if slices.Contains([]string{"metadata", "labels", "annotations"}, *name) {
+		return true
+	}
+	return len(path) == 1 && slices.Contains([]string{"spec", "data", "binaryData", "stringData"}, *name)
 }

@@ -55,7 +55,8 @@ func (r Request) Predict(ctx context.Context, c *kube.Client, manifests []*unstr
 	results, lives := make([]Result, len(manifests)), make([]*unstructured.Unstructured, len(manifests))
 	releases := map[string][]*unstructured.Unstructured{}
 	for n, manifest := range manifests {
-		if lives[n], results[n].Err = read(ctx, c, manifest); results[n].Err == nil {
+		lives[n], results[n].Err = read(ctx, c, manifest)
+		if results[n].Err == nil {
 			name := r.Tool.ReleaseOf(lives[n])
 			releases[name] = append(releases[name], lives[n])
 		}
@@ -69,7 +70,10 @@ func (r Request) Predict(ctx context.Context, c *kube.Client, manifests []*unstr
 			continue
 		}
 		name := r.Tool.ReleaseOf(live)
-		wasClientSide := isClientSide[name] || name == "" && r.Tool.AppliedClientSide(live)
+		wasClientSide := isClientSide[name]
+		if name == "" { // the object belongs to no release
+			wasClientSide = r.Tool.AppliedClientSide(live)
+		}
 		method := r.Tool.MethodFor(manifests[n], live, wasClientSide, r.ServerSide)
 		results[n].Forecast, results[n].Err = predictObject(ctx, c, method, manifests[n], live)
 	}
@@ -91,7 +95,8 @@ func predictObject(ctx context.Context, c *kube.Client, method tools.Method, man
 		if !p.isStale || attempt == maxAttempts {
 			return &p.Forecast, nil
 		}
-		if live, err = read(ctx, c, manifest); err != nil {
+		live, err = read(ctx, c, manifest)
+		if err != nil {
 			return nil, err
 		}
 	}

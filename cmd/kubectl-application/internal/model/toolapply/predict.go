@@ -37,7 +37,8 @@ func newPrediction(c *kube.Client, method tools.Method, manifest, live *unstruct
 	p.manifest.SetUID(manifest.GetUID()) // the API server rejects the UID of another object, so the dry run must have it
 	p.stored = AsStored(p.manifest)
 	var err error
-	if p.schemas, err = c.Types(manifest.GroupVersionKind()); err != nil {
+	p.schemas, err = c.Types(manifest.GroupVersionKind())
+	if err != nil {
 		return nil, err
 	}
 	config := p.manifest

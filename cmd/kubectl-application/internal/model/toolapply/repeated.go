@@ -78,7 +78,10 @@ func (p *prediction) findLostRepetitions(after *unstructured.Unstructured) {
 		desired, result := lastOccurrence(p.manifest.Object, path), lastOccurrence(after.Object, path)
 		// Helm's previous manifest is unknown, so it is assumed to have all live occurrences, whoever owns them now.
 		isFewer := p.Method.UsesHelm() && len(occurrences(p.manifest.Object, path)) < len(occurrences(p.Live.Object, path))
-		if desired != nil && (result == nil || isFewer || !hasValues(result, desired)) {
+		if desired == nil {
+			continue
+		}
+		if result == nil || isFewer || !hasValues(result, desired) {
 			finding := p.finding(Overwritten, path, p.owners.Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, path) }))
 			finding.Desired, finding.Live, finding.IsRepeated = desired, lastOccurrence(p.Live.Object, path), true
 			p.add(finding)

@@ -29,19 +29,22 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 	var status apierrors.APIStatus
 	switch {
 	case apierrors.HasStatusCause(rejection, metav1.CauseTypeFieldManagerConflict) && errors.As(rejection, &status):
-		if p.conflicts = p.conflictsOf(status.Status().Details.Causes); len(p.conflicts) == 0 {
+		p.conflicts = p.conflictsOf(status.Status().Details.Causes)
+		if len(p.conflicts) == 0 {
 			p.isStale, p.Rejection = true, p.rejected(rejection) // the owner is newer than the live object
 		}
 		rejection = nil
 	case rejection != nil && !apierrors.IsInvalid(rejection):
 		return nil, p.rejected(rejection)
 	case p.isReadOnly:
-		if p.conflicts, err = p.estimateConflicts(); err != nil {
+		p.conflicts, err = p.estimateConflicts()
+		if err != nil {
 			return nil, err
 		}
 	}
 	migrates := slices.ContainsFunc(p.owners, p.Method.Absorbs)
-	if after == nil && (!migrates || p.Method.MigratesLate) {
+	migratesFirst := migrates && !p.Method.MigratesLate
+	if after == nil && !migratesFirst {
 		after, err = p.mergeAndAdmit(ctx, p.Method.AbsorbsFirst)
 		if rejection != nil && len(p.Findings) == 0 && !slices.ContainsFunc(p.owners, p.Method.AbsorbsFirst) {
 			return nil, p.rejected(rejection)
