@@ -14,7 +14,8 @@ import (
 // count for every tool, because "helm template" prints them with the other manifests.
 func (t *Tool) IsHook(manifest metav1.Object) bool {
 	annotations := manifest.GetAnnotations()
-	return annotations[Helm.hook] != "" || t.hook != "" && annotations[t.hook] != ""
+	isOwnHook := t.hook != "" && annotations[t.hook] != ""
+	return annotations[Helm.hook] != "" || isOwnHook
 }
 
 // Adds reports whether a field is a label or an annotation that the tool adds to each manifest.
@@ -27,8 +28,10 @@ func (t *Tool) Migrates(entry managedfields.Entry) bool {
 	if entry.Subresource != "" {
 		return false
 	}
-	return t.migratesPrefix != "" && strings.HasPrefix(entry.Name, t.migratesPrefix) ||
-		entry.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(t.migratesUpdates, entry.Name)
+	if t.migratesPrefix != "" && strings.HasPrefix(entry.Name, t.migratesPrefix) {
+		return true
+	}
+	return entry.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(t.migratesUpdates, entry.Name)
 }
 
 func hasAnyPrefix(key string, prefixes []string) bool {

@@ -161,7 +161,10 @@ func (p Protection) Replaces() bool {
 // IsPending reports whether the adoption must write the annotation. It also shares an effective one, because the
 // present owner may lose it: Flux removes an annotation that "kubectl annotate" has set.
 func (p Protection) IsPending() bool {
-	return !p.InSpec && (!p.IsEffective() || !p.isOwnedBy(AdoptionManager))
+	if p.InSpec {
+		return false
+	}
+	return !p.IsEffective() || !p.isOwnedBy(AdoptionManager)
 }
 
 func (p Protection) isOwnedBy(manager string) bool {
@@ -181,7 +184,9 @@ func (p Protection) Warning() string {
 	case p.InSpec && !p.IsEffective():
 		return fmt.Sprintf("%s is not protected from %s, because the Application's spec sets %s: change it there to %q.",
 			object, p.Tool.Name, p.Key(), annotation)
-	case !p.InSpec && (p.Replaces() && !isFromAdoption || p.Value() != p.wanted.value && !isFromSource):
+	case p.InSpec:
+		return ""
+	case p.Replaces() && !isFromAdoption, p.Value() != p.wanted.value && !isFromSource:
 		return fmt.Sprintf("%s had another value for %s. If its manifest sets that value, %s can restore it, which ends the protection: "+
 			"first set %q in the manifest, or remove the manifest before %[3]s applies it again.", object, p.Key(), p.Tool.Name, annotation)
 	}

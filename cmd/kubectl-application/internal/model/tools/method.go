@@ -46,7 +46,11 @@ func (t *Tool) MethodFor(manifest, live metav1.Object, wasClientSide bool, serve
 		m.migrates = !hasSetting(fluxApplyPolicyKey, "merge", manifest, live)
 	case t == ArgoCD:
 		options := manifest.GetAnnotations()["argocd.argoproj.io/sync-options"]
-		m.ClientSide = strings.Contains(options, "ServerSideApply=false") || m.ClientSide && !strings.Contains(options, "ServerSideApply=true")
+		if strings.Contains(options, "ServerSideApply=false") {
+			m.ClientSide = true
+		} else if strings.Contains(options, "ServerSideApply=true") {
+			m.ClientSide = false
+		}
 	}
 	return m
 }
@@ -84,7 +88,8 @@ func (m Method) Absorbs(entry managedfields.Entry) bool {
 
 // AbsorbsFirst reports whether this apply folds an entry into the tool's own before the API server validates the result.
 func (m Method) AbsorbsFirst(entry managedfields.Entry) bool {
-	return m.Absorbs(entry) && (!m.MigratesLate || entry.Name == m.migratesEarly)
+	isEarly := !m.MigratesLate || entry.Name == m.migratesEarly
+	return m.Absorbs(entry) && isEarly
 }
 
 // IsCorrection reports whether an entry stems from the tool's drift correction, and outlasts this apply. Its values are
@@ -108,13 +113,20 @@ func (t *Tool) UsesHelm() bool { return t == Helm || t == FluxHelm }
 
 // Wrote reports whether an entry stems from the tool's own manifests, by either method.
 func (t *Tool) Wrote(entry managedfields.Entry) bool {
-	return entry.Subresource == "" && (entry.Name == t.Manager || t == Kubectl && entry.Name == ClientSideManager)
+	if entry.Subresource != "" {
+		return false
+	}
+	isClientSideApply := t == Kubectl && entry.Name == ClientSideManager
+	return entry.Name == t.Manager || isClientSideApply
 }
 
 // Skips reports whether an annotation or label makes the tool leave an existing object alone.
 func (t *Tool) Skips(manifest, live metav1.Object) bool {
-	return t == Flux && (hasSetting(fluxReconcileKey, "disabled", manifest, live) || hasSetting(fluxApplyPolicyKey, "ignore", manifest, live) ||
-		hasSetting(fluxApplyPolicyKey, "ifnotpresent", manifest))
+	if t != Flux {
+		return false
+	}
+	return hasSetting(fluxReconcileKey, "disabled", manifest, live) || hasSetting(fluxApplyPolicyKey, "ignore", manifest, live) ||
+		hasSetting(fluxApplyPolicyKey, "ifnotpresent", manifest)
 }
 
 func hasSetting(key, value string, objects ...metav1.Object) bool {
@@ -140,7 +152,11 @@ func (t *Tool) ReleaseOf(live metav1.Object) string {
 // the release's annotation, because that entry stems from a transfer of fields.
 func (t *Tool) Deployed(live metav1.Object) managedfields.Entries {
 	return managedfields.Recorded(live).Filter(func(e managedfields.Entry) bool {
-		return t.Wrote(e) && (!t.UsesHelm() || e.Operation == metav1.ManagedFieldsOperationUpdate || e.Fields.Has(helmReleaseNamePath))
+		if !t.Wrote(e) {
+			return false
+		}
+		isTransferred := t.UsesHelm() && e.Operation != metav1.ManagedFieldsOperationUpdate && !e.Fields.Has(helmReleaseNamePath)
+		return !isTransferred
 	})
 }
 

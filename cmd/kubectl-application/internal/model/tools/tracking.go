@@ -43,7 +43,8 @@ func HasArgoCDInstanceLabel(object *unstructured.Unstructured) bool {
 }
 
 func (t *Tool) isMark(key, value string) bool {
-	return key == v1alpha1.LabelManagedBy && t.managedBy != "" && value == t.managedBy || hasAnyPrefix(key, t.marks)
+	namesTool := key == v1alpha1.LabelManagedBy && t.managedBy != "" && value == t.managedBy
+	return namesTool || hasAnyPrefix(key, t.marks)
 }
 
 // Tracks reports whether the tool tracks an object.
