@@ -43,6 +43,7 @@ func lossOf(s *state.State) Loss {
 		l.Children = append(l.Children, child.Reference())
 	}
 	has := func(finalizer string) bool { return slices.Contains(s.App.Finalizers, finalizer) }
-	l.Kept = has(metav1.FinalizerOrphanDependents) || has(v1alpha1.Finalizer) && s.App.Spec.DeletionPolicy == v1alpha1.DeletionOrphan
+	operatorOrphans := has(v1alpha1.Finalizer) && s.App.Spec.DeletionPolicy == v1alpha1.DeletionOrphan
+	l.Kept = has(metav1.FinalizerOrphanDependents) || operatorOrphans
 	return l
 }
