@@ -92,7 +92,8 @@ func Matches(pattern, name string) bool {
 	parts := strings.Split(after, "*")
 	for _, part := range parts[:len(parts)-1] {
 		var found bool
-		if _, rest, found = strings.Cut(rest, part); !found {
+		_, rest, found = strings.Cut(rest, part)
+		if !found {
 			return false
 		}
 	}
