@@ -113,7 +113,8 @@ func writeAdvice(b *strings.Builder, titles []string, all []conflicts.Advice) {
 func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace string) {
 	reasons := map[toolapply.SkipReason]int{}
 	for _, skipped := range prediction.NotCompared {
-		if reasons[skipped.Reason]++; skipped.Reason != toolapply.Failed {
+		reasons[skipped.Reason]++
+		if skipped.Reason != toolapply.Failed {
 			fmt.Fprintln(out, printable.Text(fmt.Sprintf("Not compared: %s %q: %s", skipped.Kind, skipped.Name, skipped.Message)))
 		}
 	}

@@ -30,7 +30,8 @@ func Values(c *conflicts.Conflict) (desired, live string) {
 
 // formatDesired renders the desired value. The plugin cannot compute the desired status.
 func formatDesired(c *conflicts.Conflict) string {
-	if c.Leftover || c.Effect != "" && c.Desired == nil && c.Live != nil {
+	applyRemovesIt := c.Effect != "" && c.Desired == nil && c.Live != nil
+	if c.Leftover || applyRemovesIt {
 		return "<removed>"
 	}
 	if c.Kind == v1alpha1.Kind && c.Application != "" {
