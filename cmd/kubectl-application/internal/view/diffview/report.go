@@ -81,7 +81,8 @@ func (o *report) values(path fieldpath.Path, hide bool) string {
 // will be absent or is redacted.
 func (o *report) value(path fieldpath.Path, hide bool) string {
 	value, exists, err := o.Child.Intent.LiveValue(o.After, path)
-	if err != nil || !exists || hide && redact.Hides(path) {
+	isRedacted := hide && redact.Hides(path)
+	if err != nil || !exists || isRedacted {
 		return ""
 	}
 	return ": " + redact.Text(hide, path, value, "absent")
@@ -93,7 +94,8 @@ func (o *report) documents(hide bool) (before, after []byte, err error) {
 	if hide {
 		b, a = redact.Pair(b, a)
 	}
-	if before, err = document(b); err != nil {
+	before, err = document(b)
+	if err != nil {
 		return nil, nil, err
 	}
 	if o.Effect == operatorapply.Created {

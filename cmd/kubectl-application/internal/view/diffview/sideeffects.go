@@ -46,7 +46,8 @@ func (p *Printer) WarnOfSideEffects(app *v1alpha1.Application, effects operatora
 // adviseOldNames prints the fields that keep the old names of a Service's ports.
 func adviseOldNames(b *strings.Builder, app *v1alpha1.Application, renamed []operatorapply.RenamedPort, hasShortField bool) {
 	// An empty name in spec.service does not override the generated one. Only a single port can be unnamed.
-	if port := renamed[0]; port.OldName == "" && (!hasShortField || port.SpecPort < 0) {
+	usesShortField := hasShortField && renamed[0].SpecPort >= 0
+	if renamed[0].OldName == "" && !usesShortField {
 		comment(b, "To avoid that, leave the port unnamed, in spec.service too:")
 		comment(b, `  portName: ""`)
 		return
