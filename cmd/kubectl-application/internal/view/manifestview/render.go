@@ -71,7 +71,8 @@ func (p *Printer) print(object *unstructured.Unstructured, comment string) error
 	if err != nil {
 		return fmt.Errorf("encoding %s %s: %w", object.GetKind(), object.GetName(), err)
 	}
-	if p.documents++; p.documents > 1 {
+	p.documents++
+	if p.documents > 1 {
 		comment = "---\n" + comment
 	}
 	_, err = fmt.Fprintf(p.Out, "%s%s", comment, document)
