@@ -94,7 +94,8 @@ func dataOf(s *owners.Subject) item {
 		Fields:     []field{},
 	}
 	s.Tree.Root.Walk(func(n *fieldtree.Node) bool {
-		if !n.Context && (n.State == fieldtree.Owned || n.State == fieldtree.Unowned) {
+		isField := n.State == fieldtree.Owned || n.State == fieldtree.Unowned
+		if !n.Context && isField {
 			data.Fields = append(data.Fields, fieldOf(s.Tree, n))
 		}
 		return !n.Whole
