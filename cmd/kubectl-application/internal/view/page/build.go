@@ -122,7 +122,8 @@ func (b *builder) line(tree *fieldtree.Tree, l yamlview.Line) line {
 		classes = append(classes, fmt.Sprintf("a%d", id))
 	}
 	field := b.field(l.Node)
-	if v.Conflict = b.conflicts[field]; v.Conflict != nil {
+	v.Conflict = b.conflicts[field]
+	if v.Conflict != nil {
 		v.Anchor = fmt.Sprintf("conflict-%d", len(b.anchors))
 		b.anchors[field] = v.Anchor
 	}
