@@ -104,7 +104,11 @@ func (p *printer) chooseColumn(lines []Line) int {
 }
 
 func (p *printer) hasLabel(node *fieldtree.Node) bool {
-	return node != nil && !node.Context && (node.State == fieldtree.Owned || node.State == fieldtree.Unowned && p.tree.Tracked)
+	if node == nil || node.Context {
+		return false
+	}
+	isKnownUnowned := node.State == fieldtree.Unowned && p.tree.Tracked
+	return node.State == fieldtree.Owned || isKnownUnowned
 }
 
 func (p *printer) line(line Line) {
