@@ -87,7 +87,8 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 	response := p.live.DeepCopy()
 	if err := w.sender.Patch(ctx, response, request, client.FieldOwner(kube.PluginManager)); err != nil {
 		// The API server returns 422 if the test operation of a JSON patch fails.
-		return apierrors.IsConflict(err) || apierrors.IsInvalid(err) && request.Type() == types.JSONPatchType, err
+		mayHaveFailedTest := apierrors.IsInvalid(err) && request.Type() == types.JSONPatchType
+		return apierrors.IsConflict(err) || mayHaveFailedTest, err
 	}
 	if p.edited != nil {
 		w.giveBack(ctx, p.live, p.recipients)

@@ -64,7 +64,8 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 	}
 	annotations := map[string]string{}
 	for _, p := range protections {
-		if p.Object = live; !p.Replaces() {
+		p.Object = live
+		if !p.Replaces() {
 			annotations[p.Key()] = p.Value()
 		} else if err := w.replaceAnnotation(ctx, p); err != nil {
 			return err

@@ -27,7 +27,8 @@ func checkKeepsUnread(live, edited *unstructured.Unstructured) error {
 	var lost decode.Unread
 	for _, field := range before {
 		path := listIndex.ReplaceAllString(field.Path, "[]")
-		if kept[path]--; kept[path] < 0 {
+		kept[path]--
+		if kept[path] < 0 {
 			lost = append(lost, field)
 		}
 	}
