@@ -69,7 +69,10 @@ func trimForeign(object any) (any, error) {
 		return object, nil
 	}
 	kept := &metav1.PartialObjectMetadata{TypeMeta: full.TypeMeta}
-	kept.Namespace, kept.Name, kept.UID, kept.ResourceVersion = full.Namespace, full.Name, full.UID, full.ResourceVersion
+	kept.Namespace = full.Namespace
+	kept.Name = full.Name
+	kept.UID = full.UID
+	kept.ResourceVersion = full.ResourceVersion
 	kept.DeletionTimestamp = full.DeletionTimestamp
 	if name := full.Annotations[v1alpha1.AnnotationAdopt]; name != "" && len(name) <= maxOwnerText {
 		kept.Annotations = map[string]string{v1alpha1.AnnotationAdopt: name}
@@ -97,6 +100,5 @@ func relevantForeignUpdates() predicate.Predicate {
 
 func concernsApplication(object client.Object) bool {
 	_, consents := object.GetAnnotations()[v1alpha1.AnnotationAdopt]
-	owner := metav1.GetControllerOfNoCopy(object)
-	return consents || owner != nil && owner.Kind == v1alpha1.Kind
+	return consents || controllerOf(object) != nil
 }

@@ -128,7 +128,8 @@ func (o *optionalKinds) Start(ctx context.Context, kind *desired.Kind) (*child.C
 	if k.failure == nil || time.Since(k.failedAt) >= attemptInterval {
 		ctx, cancel := context.WithTimeout(ctx, startTimeout)
 		defer cancel()
-		if k.failure = o.probe(ctx, kind); k.failure == nil {
+		k.failure = o.probe(ctx, kind)
+		if k.failure == nil {
 			k.failure = o.run(ctx, k)
 		}
 		if meta.IsNoMatchError(k.failure) || apierrors.IsNotFound(k.failure) {
@@ -192,6 +193,8 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 			toolscache.DefaultWatchErrorHandler(ctx, reflector, err)
 		}
 	}
+
+	// Start one cache for the objects with the operator's label, and one for the metadata of all others.
 	start := func(object client.Object, by cache.ByObject) (cache.Cache, error) {
 		c, err := cache.New(o.mgr.GetConfig(), cache.Options{
 			Scheme: o.mgr.GetScheme(), Mapper: o.mgr.GetRESTMapper(), HTTPClient: o.mgr.GetHTTPClient(), DefaultNamespaces: NamespaceCaches(o.namespaces),
@@ -217,8 +220,11 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 	if err != nil {
 		return err
 	}
-	caches, byName := &child.Caches{Own: own, Foreign: foreign}, &handler.EnqueueRequestForObject{}
+	caches := &child.Caches{Own: own, Foreign: foreign}
+	byName := &handler.EnqueueRequestForObject{}
 	k.running.Store(caches)
+
+	// Once this replica leads, send the events of both caches to the work queue until they stop.
 	go func() {
 		select {
 		case <-lifetime.Done():

@@ -77,7 +77,8 @@ func (o *owners) handler(row *desired.Child) handler.EventHandler {
 		request := func(name string) reconcile.Request {
 			return reconcile.Request{NamespacedName: client.ObjectKey{Namespace: object.GetNamespace(), Name: name}}
 		}
-		requests, wanting := []reconcile.Request{request(object.GetName())}, &v1alpha1.ApplicationList{}
+		requests := []reconcile.Request{request(object.GetName())}
+		wanting := &v1alpha1.ApplicationList{}
 		if owner := controllerOf(object); owner != nil {
 			requests = append(requests, request(owner.Name))
 		}

@@ -37,7 +37,8 @@ type cacheKey struct {
 
 // Get implements client.Reader.
 func (c *readsOwnWrites) Get(ctx context.Context, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
-	name, wait := cacheKey{reflect.TypeOf(object), key}, catchUpTimeout
+	name := cacheKey{reflect.TypeOf(object), key}
+	wait := catchUpTimeout
 	if deadline, limited := ctx.Deadline(); limited {
 		wait = min(wait, time.Until(deadline)/4) // leave the reconcile time to continue after a timeout
 	}
@@ -48,12 +49,15 @@ func (c *readsOwnWrites) Get(ctx context.Context, key client.ObjectKey, object c
 	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	err := c.Client.Get(waiting, key, object, options...)
-	if err == nil || waiting.Err() == nil || ctx.Err() != nil {
+	isCacheBehind := err != nil && waiting.Err() != nil && ctx.Err() == nil
+	if !isCacheBehind {
 		if timedOut && ctx.Err() == nil {
 			c.timedOut.Delete(name) // the cache has caught up
 		}
 		return err
 	}
+
+	// Read from the fallback, and wait only briefly the next time.
 	if !timedOut {
 		c.timedOut.Store(name, nil)
 		time.AfterFunc(shortWaitPeriod, func() { c.timedOut.Delete(name) })

@@ -145,6 +145,8 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("registering the kinds of the children: %w", err)
 	}
+
+	// Set up the caches, their indexes and their readiness checks.
 	applications, err := stored.New(context.Background(), mgr)
 	if err != nil {
 		return err
@@ -169,6 +171,8 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	if err := mgr.Add(optionalWarmup{optional}); err != nil {
 		return fmt.Errorf("setting up the optional kinds: %w", err)
 	}
+
+	// Create the reconciler, and register its metrics.
 	r := newReconciler(dependencies{
 		optional: optional, formerName: children.formerName,
 		client: untracked{applications.Client}, apiReader: applications.APIReader, foreign: foreign,
@@ -179,6 +183,8 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 			return fmt.Errorf("registering the metrics: %w", err)
 		}
 	}
+
+	// Watch the Applications, their children, and the other objects that could have a child's name.
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		For(applications.Object()).
@@ -208,7 +214,8 @@ type dependencies struct {
 
 // newReconciler creates the reconciler with everything that it uses.
 func newReconciler(deps dependencies, options *Options) *application.Reconciler {
-	clk, types := deps.clock, schemas.NewTypeConverter(deps.client.Scheme())
+	clk := deps.clock
+	types := schemas.NewTypeConverter(deps.client.Scheme())
 	// After a timeout, an Application is read from the stale cache, and a child from the API server. A stale
 	// Application costs at most a needless request: its status is applied with its resourceVersion, and it is confirmed
 	// before the first write to a child. A stale child, however, could appear to match an edited spec.
