@@ -48,6 +48,11 @@ func Denial(err error) (message string, denied bool) {
 // and name the same fields. Without a named cause, the code has to be the same, too.
 func HasSameCause(a, b error) bool {
 	code := StatusOf(a).Code
-	return code != 0 && Classify(a) == Classify(b) && Cause(a) == Cause(b) && (Cause(a) != "" || code == StatusOf(b).Code) &&
-		slices.EqualFunc(RejectedFields(a), RejectedFields(b), func(a, b metav1.StatusCause) bool { return a.Field == b.Field })
+	if code == 0 || Classify(a) != Classify(b) || Cause(a) != Cause(b) {
+		return false
+	}
+	if Cause(a) == "" && code != StatusOf(b).Code {
+		return false
+	}
+	return slices.EqualFunc(RejectedFields(a), RejectedFields(b), func(a, b metav1.StatusCause) bool { return a.Field == b.Field })
 }

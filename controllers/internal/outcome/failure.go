@@ -124,11 +124,18 @@ func NeedsNewSpec(err error) bool {
 
 var allocation = regexp.MustCompile(`provided (?:port|IP) is already allocated$`)
 
+// IsStaleVersion reports whether the API server has rejected the resourceVersion of a request.
+func IsStaleVersion(err error) bool { return apierrors.IsConflict(err) && IsLostRace(err) }
+
 // IsLostRace reports whether a request failed because its object was changed or deleted after it was read. A watch
 // event for that change will follow.
 func IsLostRace(err error) bool {
-	return errors.Is(err, ErrStale) ||
-		(apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isUIDMismatch(err)) && Classify(err) == FailureTransient
+	if errors.Is(err, ErrStale) {
+		return true
+	}
+	// A webhook's denial can have the same status codes, but is not transient.
+	hasChanged := apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isUIDMismatch(err)
+	return hasChanged && Classify(err) == FailureTransient
 }
 
 // IsNetwork reports whether the connection to the API server failed.

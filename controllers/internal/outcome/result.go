@@ -89,7 +89,8 @@ func (r *Result) Fail(err error) *Result {
 	case failure == FailureTransient:
 		r.Outcome = Deferred
 	case failure == FailureTerminating:
-		r.Outcome, r.Message = Terminating, "The namespace is being deleted, so nothing is applied"
+		r.Outcome = Terminating
+		r.Message = "The namespace is being deleted, so nothing is applied"
 	default:
 		r.Outcome = Rejected
 	}
