@@ -22,22 +22,35 @@ func (r *Reconciler) schedule(app *v1alpha1.Application, mem *memory, started ti
 	result := r.record(app, &mem.statusRetry, err)
 	now := r.Clock.Now()
 	mem.pickNext(started, now)
-	switch {
-	case err == nil, errors.As(err, new(*pace.ThrottledError)):
-	case outcome.IsTooLarge(err): // an Event reports it to the user
-	case outcome.IsLostRace(err) && result.Deferred(): // if it persists for one resourceVersion, a proxy or webhook is at fault
-	default:
+	if needsAttention(err, result) {
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{RequeueAfter: mem.untilNext(now)}, nil
 }
 
+// needsAttention reports whether an administrator should see the error of a reconcile, which may be nil.
+func needsAttention(err error, result *outcome.Result) bool {
+	if err == nil || errors.As(err, new(*pace.ThrottledError)) {
+		return false
+	}
+	if outcome.IsTooLarge(err) {
+		return false // an Event reports it to the user
+	}
+	// A lost race is normal. If it persists for one resourceVersion, a proxy or webhook is at fault.
+	isPassingRace := outcome.IsLostRace(err) && result.Deferred()
+	return !isPassingRace
+}
+
 // record updates a back-off of the Application itself with the outcome of a write, and returns that outcome. A race
 // that is lost at a new resourceVersion resets the back-off.
 func (r *Reconciler) record(app *v1alpha1.Application, retry *pace.Retry, err error) *outcome.Result {
-	result := (&outcome.Result{Kind: v1alpha1.Kind, Name: app.Name}).Fail(err)
+	result := &outcome.Result{Kind: v1alpha1.Kind, Name: app.Name}
+	if err != nil {
+		result.Fail(err)
+	}
 	var version [sha256.Size]byte
-	if copy(version[:], app.ResourceVersion); outcome.IsLostRace(err) && !retry.Repeats(version) {
+	copy(version[:], app.ResourceVersion)
+	if outcome.IsLostRace(err) && !retry.Repeats(version) {
 		*retry = pace.Retry{}
 	}
 	result.Schedule(r.Pacer, retry, version, r.Clock.Now())
@@ -53,6 +66,8 @@ func (r *Reconciler) reportFailure(ctx context.Context, app *v1alpha1.Applicatio
 	if derived, reportable := status.OfFailure(app, failed, r.Clock.Now()); reportable {
 		err = r.Reporter.Report(ctx, app, &mem.reported, &derived)
 	}
+
+	// Only an error of the Application itself can need a log entry.
 	if failed.Kind != v1alpha1.Kind || failed.Err == nil || failed.Outcome == outcome.Throttled {
 		return err
 	}

@@ -28,8 +28,10 @@ func (r *Reconciler) syncFinalizer(ctx context.Context, app *v1alpha1.Applicatio
 		mem.finalizerRetry = pace.Retry{}
 		return nil
 	}
-	if failed = r.record(app, &mem.finalizerRetry, err); err == nil {
-		failed.Outcome, failed.Conflicts = outcome.Conflict, conflicts
+	failed = r.record(app, &mem.finalizerRetry, err)
+	if err == nil {
+		failed.Outcome = outcome.Conflict
+		failed.Conflicts = conflicts
 	}
 	return failed
 }
@@ -41,13 +43,23 @@ func (r *Reconciler) syncFinalizer(ctx context.Context, app *v1alpha1.Applicatio
 func (r *Reconciler) updateFinalizer(ctx context.Context, app *v1alpha1.Application, mem *memory) ([]ownership.Conflict, error) {
 	needed := app.Spec.DeletionPolicy == v1alpha1.DeletionOrphan
 	conflicts, err := r.applyFinalizer(ctx, app, mem, needed)
-	switch {
-	case err == nil && len(conflicts) == 0 && !needed && record.HasPatchedFinalizer(app):
-		return nil, r.patchFinalizers(ctx, app, mem, record.DropFinalizer)
-	case len(conflicts) == 0 || len(app.Finalizers) > 0:
+	if err != nil {
 		return conflicts, err
 	}
-	if children, err := r.Children.Remaining(ctx, app); err != nil || len(children) == 0 {
+	if len(conflicts) == 0 {
+		// An apply does not remove a finalizer that a patch has added.
+		if !needed && record.HasPatchedFinalizer(app) {
+			return nil, r.patchFinalizers(ctx, app, mem, record.DropFinalizer)
+		}
+		return conflicts, nil
+	}
+
+	// Patch the finalizer only into an empty list, and only if there are children to protect.
+	if len(app.Finalizers) > 0 {
+		return conflicts, nil
+	}
+	children, err := r.Children.Remaining(ctx, app)
+	if err != nil || len(children) == 0 {
 		return conflicts, err
 	}
 	if err := r.patchFinalizers(ctx, app, mem, record.AddFinalizer); err != nil {
@@ -58,10 +70,12 @@ func (r *Reconciler) updateFinalizer(ctx context.Context, app *v1alpha1.Applicat
 
 // applyFinalizer applies the operator's part of the Application's metadata: its finalizer, or nothing.
 func (r *Reconciler) applyFinalizer(ctx context.Context, app *v1alpha1.Application, mem *memory, needed bool) ([]ownership.Conflict, error) {
-	if !needed && !slices.ContainsFunc(app.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == record.Finalizer.Name }) {
+	hasApplied := slices.ContainsFunc(app.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == record.Finalizer.Name })
+	if !needed && !hasApplied {
 		return nil, nil
 	}
-	config, live := applicationv1alpha1ac.Application(app.Name, app.Namespace), record.WithoutSpec(app)
+	config := applicationv1alpha1ac.Application(app.Name, app.Namespace)
+	live := record.WithoutSpec(app)
 	live.Status = v1alpha1.ApplicationStatus{}
 	if needed {
 		config.WithFinalizers(v1alpha1.Finalizer)
@@ -119,13 +133,16 @@ func (r *Reconciler) finalize(ctx, writeCtx context.Context, app *v1alpha1.Appli
 	var lost []string
 	if app.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
 		var failed *outcome.Result
-		if lost, failed = r.Children.Orphan(writeCtx, app, &mem.children); failed != nil {
+		lost, failed = r.Children.Orphan(writeCtx, app, &mem.children)
+		if failed != nil {
 			return r.reportFailure(ctx, app, mem, failed)
 		}
 	}
 	if slices.Contains(app.Finalizers, v1alpha1.Finalizer) {
 		// A patch also removes a finalizer that a restore tool owns, and works while the API server rejects every apply.
-		if result := r.record(app, &mem.finalizerRetry, r.patchFinalizers(writeCtx, app, mem, record.DropFinalizer)); result.Err != nil {
+		err := r.patchFinalizers(writeCtx, app, mem, record.DropFinalizer)
+		result := r.record(app, &mem.finalizerRetry, err)
+		if result.Err != nil {
 			return r.reportFailure(ctx, app, mem, result)
 		}
 		r.Reporter.AnnounceLost(app, lost)
@@ -133,6 +150,8 @@ func (r *Reconciler) finalize(ctx, writeCtx context.Context, app *v1alpha1.Appli
 	if len(app.Finalizers) == 0 {
 		return nil
 	}
+
+	// Another finalizer keeps the Application, so its status says what remains.
 	children, err := r.Children.Remaining(ctx, app)
 	if err != nil {
 		return err

@@ -53,7 +53,10 @@ func (m *memory) pickNext(started, now time.Time) {
 	}
 	var next *time.Time
 	for i, at := range times {
-		if at.After(started) && (next == nil || at.Before(*next)) {
+		if !at.After(started) {
+			continue
+		}
+		if next == nil || at.Before(*next) {
 			next = &times[i]
 		}
 	}

@@ -40,7 +40,7 @@ func (h progressHandler) Update(ctx context.Context, e event.UpdateEvent, queue 
 func (r *Reconciler) delayOf(oldObject, newObject client.Object) time.Duration {
 	before, wasDeployment := oldObject.(*appsv1.Deployment)
 	after, isDeployment := newObject.(*appsv1.Deployment)
-	if !wasDeployment || !isDeployment || oversized.IsStub(after) || pods.IsFall(before, after) {
+	if !wasDeployment || !isDeployment || oversized.IsStub(after) || pods.IsAvailabilityDrop(before, after) {
 		return 0
 	}
 	mem := r.memories.find(client.ObjectKeyFromObject(after))

@@ -56,26 +56,38 @@ type Reconciler struct {
 // retry is scheduled.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	defer r.Turns.End(req.NamespacedName)
+
+	// Read the Application. A large one may have to wait until no other reconcile holds large objects.
 	app, err := r.read(ctx, req.NamespacedName)
 	if busy, isBusy := errors.AsType[*pace.ThrottledError](err); isBusy {
 		return ctrl.Result{RequeueAfter: busy.Wait}, nil
-	} else if apierrors.IsNotFound(err) {
+	}
+	if apierrors.IsNotFound(err) {
 		r.memories.forget(req.NamespacedName)
 		return ctrl.Result{}, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("reading the Application: %w", err)
 	}
-	mem, started := r.memories.get(app), r.Clock.Now()
-	defer r.reportPanic(ctx, app, mem, started)
 
-	return r.schedule(app, mem, started, r.reconcile(ctx, app, mem))
+	// Apply the children, and report the status.
+	mem := r.memories.get(app)
+	started := r.Clock.Now()
+	defer r.reportPanic(ctx, app, mem, started)
+	err = r.reconcile(ctx, app, mem)
+
+	// Requeue for the earliest retry.
+	return r.schedule(app, mem, started, err)
 }
 
 // read returns the Application from the cache or, if it is oversized, from the API server.
 func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*v1alpha1.Application, error) {
 	app := &v1alpha1.Application{}
-	if err := r.Client.Get(ctx, key, app); err != nil || !oversized.IsStub(app) {
+	if err := r.Client.Get(ctx, key, app); err != nil {
 		return app, err
+	}
+	if !oversized.IsStub(app) {
+		return app, nil
 	}
 	if err := r.Turns.TakeLarge(key); err != nil {
 		return nil, err
@@ -88,9 +100,13 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*v1alpha1.
 func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, mem *memory) error {
 	writeCtx, cancel := reserveTimeToReport(ctx)
 	defer cancel()
+
+	// An Application that is being deleted gets no more applies of its children.
 	if !app.DeletionTimestamp.IsZero() {
 		return r.finalize(ctx, writeCtx, app, mem)
 	}
+
+	// Build the desired state.
 	want, err := r.Intents.Build(app)
 	if err != nil {
 		return err
@@ -100,6 +116,8 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 			return err
 		}
 	}
+
+	// Set the finalizer before any child exists that it has to protect.
 	mem.fill(r.WriteBudget, want.Spec())
 	if failed := r.syncFinalizer(writeCtx, app, mem); failed != nil {
 		return r.reportFailure(ctx, app, mem, failed)
@@ -108,8 +126,8 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return r.Reporter.ReportUnread(ctx, app, &mem.reported, cause)
 	}
 
-	// A stage records an error in the result of its child, which the later stages then skip. Apply checks each plan against the other
-	// children before it sends it.
+	// Read the live children, take over the fields of former managers, plan the applies, and send them. A stage records
+	// an error in the result of its child, which the later stages then skip.
 	children, err := r.Children.Read(writeCtx, app, want, &mem.children)
 	if err != nil {
 		return err
@@ -118,13 +136,17 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	children.Plan()
 	results := children.Apply(writeCtx)
 
+	// Derive the status from the results, and apply it.
 	r.Reporter.AnnounceApplies(app, results)
-	throttling, history := r.recordThrottling(mem, results), mem.history.Observe(app, results, r.Clock.Now())
+	throttling := r.recordThrottling(mem, results)
+	history := mem.history.Observe(app, results, r.Clock.Now())
 	if slices.ContainsFunc(results, (*outcome.Result).Deferred) {
 		return nil // a transient error is retried before it is reported
 	}
 	derived := status.Derive(app, throttling, r.Clock.Now(), results...)
-	derived.History, derived.MutationDigest, derived.OptionalChildren = history, children.MutationDigest(), children.OptionalChildren()
+	derived.History = history
+	derived.MutationDigest = children.MutationDigest()
+	derived.OptionalChildren = children.OptionalChildren()
 	r.addPodFailure(writeCtx, app, mem, &derived, results)
 	return r.Reporter.Report(ctx, app, &mem.reported, &derived, results...)
 }
@@ -140,8 +162,10 @@ func (r *Reconciler) addPodFailure(
 		}
 	}
 	wasFailing := app.Status.ObservedGeneration == app.Generation && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady)
-	mem.pods.CountFalls(deployment, mem.history.Markable(deployment, r.Clock.Now()), r.Clock.Now())
-	status.AddPodFailure(derived, mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now()))
+	markable := mem.history.Markable(deployment, r.Clock.Now())
+	mem.pods.CountAvailabilityDrops(deployment, markable, r.Clock.Now())
+	cause := mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now())
+	status.AddPodFailure(derived, cause)
 	if mem.pods.HasCrashed() {
 		derived.History = mem.history.MarkCrash(deployment, r.Clock.Now())
 	}

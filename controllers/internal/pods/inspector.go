@@ -49,27 +49,29 @@ type Memory struct {
 	// isCrashLoop is set if the cause is a container that keeps exiting.
 	isCrashLoop bool
 
-	falls falls
+	drops availabilityDrops
 	// hasCrashed is set if the last call of Cause has found that the pods have stopped serving.
 	hasCrashed bool
 }
 
 // Next returns the time of the next inspection, or zero.
 func (m *Memory) Next() time.Time {
-	if due := m.falls.due; m.next.IsZero() || !due.IsZero() && due.Before(m.next) {
+	due := m.drops.due
+	isEarlier := !due.IsZero() && due.Before(m.next)
+	if m.next.IsZero() || isEarlier {
 		return due
 	}
 	return m.next
 }
 
-// CountFalls watches the available pods of a revision that has just rolled out. Call it before Cause, with the revision 0 if
+// CountAvailabilityDrops watches the available pods of a revision that has just rolled out. Call it before Cause, with the revision 0 if
 // there is no such revision. The Deployment may then be nil.
-func (m *Memory) CountFalls(deployment *appsv1.Deployment, revision int64, now time.Time) {
-	m.falls.observe(deployment, revision, now)
+func (m *Memory) CountAvailabilityDrops(deployment *appsv1.Deployment, revision int64, now time.Time) {
+	m.drops.observe(deployment, revision, now)
 }
 
-// HasCrashed reports whether the last calls of CountFalls and Cause have found that the pods have stopped serving.
-func (m *Memory) HasCrashed() bool { return m.hasCrashed || m.falls.flapInTurn() }
+// HasCrashed reports whether the last calls of CountAvailabilityDrops and Cause have found that the pods have stopped serving.
+func (m *Memory) HasCrashed() bool { return m.hasCrashed || m.drops.keepFlapping() }
 
 type progress struct {
 	uid                types.UID
@@ -104,16 +106,19 @@ func progressTime(deployment *appsv1.Deployment, now time.Time) time.Time {
 // does not remove the cause from the status.
 func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, wasFailing bool, now time.Time) string {
 	m.hasCrashed = false
-	isDue, isAfterFall := m.schedule(deployment, wasFailing, now), m.falls.takeDue(now)
-	if !isDue && !isAfterFall {
+	isDue := m.schedule(deployment, wasFailing, now)
+	isAfterDrop := m.drops.takeDue(now)
+	if !isDue && !isAfterDrop {
 		return m.cause
 	}
+
+	// Every list can show a crash, but only a scheduled one updates the cause.
 	found, err := inspect(ctx, api, deployment, now)
 	if err != nil {
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
 	} else {
-		m.falls.compare(deployment, &found.tally)
-		m.hasCrashed = found.showsCrash(deployment, m.falls.count > 0)
+		m.drops.compare(deployment, &found.podCounts)
+		m.hasCrashed = found.showsCrash(deployment, m.drops.count > 0)
 	}
 	if !isDue {
 		return m.cause
@@ -125,7 +130,8 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 		found.cause.Summary = m.cause
 	}
 	if err == nil || apierrors.IsForbidden(err) { // a transient error keeps the last cause
-		m.cause, m.isCrashLoop = found.cause.Summary, found.cause.Exit != nil && found.cause.Summary != ""
+		m.cause = found.cause.Summary
+		m.isCrashLoop = found.cause.Exit != nil && found.cause.Summary != ""
 	}
 	return m.cause
 }
@@ -133,20 +139,20 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 // schedule records the progress of a Deployment, and reports whether the cause of its unavailable pods is to be sought now.
 func (m *Memory) schedule(deployment *appsv1.Deployment, wasFailing bool, now time.Time) (isDue bool) {
 	if deployment == nil || deployment.Status.UnavailableReplicas == 0 {
-		*m = Memory{seen: true, falls: m.falls}
+		*m = Memory{seen: true, drops: m.drops}
 		return false
 	}
 	current := progress{deployment.UID, deployment.Generation, deployment.Status.UpdatedReplicas, deployment.Status.AvailableReplicas}
 	switch {
 	case !m.seen && wasFailing:
-		*m = Memory{seen: true, next: now, interval: grace, falls: m.falls}
+		*m = Memory{seen: true, next: now, interval: grace, drops: m.drops}
 	case m.isCrashLoop && current.advances(m.last) && current.onlyAvailableDiffers(m.last):
 		// A crashing pod may be available between its exits, so the cause stays until an early inspection.
 		if soon := progressTime(deployment, now).Add(grace); soon.Before(m.next) {
 			m.next = soon
 		}
 	case m.next.IsZero(), current.advances(m.last):
-		*m = Memory{seen: true, next: progressTime(deployment, now).Add(grace), interval: grace, falls: m.falls}
+		*m = Memory{seen: true, next: progressTime(deployment, now).Add(grace), interval: grace, drops: m.drops}
 	}
 	m.last = current
 	return !now.Before(m.next)
@@ -154,7 +160,7 @@ func (m *Memory) schedule(deployment *appsv1.Deployment, wasFailing bool, now ti
 
 // inspection is the result of listing the pods of a Deployment.
 type inspection struct {
-	tally
+	podCounts
 
 	// cause is the most specific finding, and changesIn the longest result of nextChange for a page.
 	cause     podhealth.Finding
@@ -178,15 +184,19 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 		if err := api.List(ctx, page, options); err != nil {
 			return inspection{cause: found.cause}, err
 		}
-		found.cause, options.Continue = worse(found.cause, diagnose(page.Items, now)), page.Continue
+		found.cause = worse(found.cause, diagnose(page.Items, now))
+		options.Continue = page.Continue
 		found.changesIn = max(found.changesIn, nextChange(page.Items, now))
 		active := slices.DeleteFunc(slices.Clone(page.Items), func(pod corev1.Pod) bool { return podhealth.HasEnded(&pod) })
 		found.add(active, now)
-		if found.isSample = page.Continue != ""; !found.isSample || diagnose(active, now).Failing {
+		found.isSample = page.Continue != ""
+		if !found.isSample || diagnose(active, now).Failing {
 			break
 		}
 		if len(active) < len(page.Items) && options.FieldSelector == nil { // evicted pods pile up, and could fill all pages
-			options.FieldSelector, options.Continue, found.tally = notEnded, "", tally{}
+			options.FieldSelector = notEnded
+			options.Continue = ""
+			found.podCounts = podCounts{}
 		}
 	}
 	return found, nil

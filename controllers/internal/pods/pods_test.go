@@ -254,9 +254,9 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 	}{
 		"pods that stay ready":         {steps: []step{{0, "rr", 0}, {500, "rr", 0}}},
 		"a scale-down":                 {steps: []step{{0, "rrr", 0}, {1, "rr", 0}, {2, "r", 0}, {60, "r", 0}}},
-		"one short fall":               {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {60, "r", 0}}},
-		"a second fall":                {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 1}}, crashed: true},
-		"a second fall, much later":    {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 0}}, isOld: true},
+		"one short drop":               {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {60, "r", 0}}},
+		"a second drop":                {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 1}}, crashed: true},
+		"a second drop, much later":    {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 0}}, isOld: true},
 		"unready for 30 seconds":       {steps: []step{{0, "r", 0}, {10, "u", 0}, {25, "u", 1}, {39, "u", 1}, {40, "u", 2}}, crashed: true},
 		"one flapping pod of two":      {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ur", 1}, {4, "rr", 1}, {5, "ur", 1}, {6, "rr", 1}, {18, "rr", 2}}},
 		"restarts during the back-off": {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ru", 1}, {4, "rr", 1}, {5, "ur", 1}, {18, "kr", 2}}, crashed: true},
@@ -297,7 +297,7 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 				}
 				wasDue := !mem.Next().IsZero() && !mem.Next().After(now)
 				before := len(api.selectors)
-				mem.CountFalls(d, revision, now)
+				mem.CountAvailabilityDrops(d, revision, now)
 				mem.Cause(t.Context(), api, d, false, now)
 				if want := c.crashed && n == len(c.steps)-1; len(api.selectors) != s.lists || mem.HasCrashed() != want {
 					t.Fatalf("after %d seconds: %d lists, crashed: %t", s.second, len(api.selectors), mem.HasCrashed())

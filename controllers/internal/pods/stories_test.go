@@ -26,7 +26,7 @@ func TestOperatorMarksOnlyReleasesThatStopServing(t *testing.T) {
 			if snapshot.HasRolledOut {
 				revision = 2
 			}
-			mem.CountFalls(deployment, revision, snapshot.Now)
+			mem.CountAvailabilityDrops(deployment, revision, snapshot.Now)
 			mem.Cause(t.Context(), &lister{pods: snapshot.Pods}, deployment, false, snapshot.Now)
 			if snapshot.HasRolledOut && mem.HasCrashed() {
 				if !story.IsMarked {

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
-// tally counts the listed pods of a Deployment by their health.
-type tally struct {
+// podCounts counts the listed pods of a Deployment by their health.
+type podCounts struct {
 	active int32
 	// unready counts the pods that are not ready, and longUnready those that lost their readiness at least maxUnready ago.
 	unready, longUnready int32
@@ -27,6 +27,7 @@ type tally struct {
 
 // readiness describes the condition Ready of a pod.
 type readiness struct {
+	isReady bool
 	// since is when a ready pod became ready, by its node's clock.
 	since time.Time
 	// wasLost is set if the pod is known to have been unready after having been ready.
@@ -36,43 +37,41 @@ type readiness struct {
 func readinessOf(pod *corev1.Pod) readiness {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue {
-			return readiness{since: c.LastTransitionTime.Time}
+			return readiness{isReady: true, since: c.LastTransitionTime.Time}
 		}
 	}
 	return readiness{wasLost: !podhealth.UnreadySince(pod).IsZero()}
 }
 
-func (t *tally) add(pods []corev1.Pod, now time.Time) {
-	if t.pods == nil {
-		t.pods = map[types.UID]readiness{}
+func (p *podCounts) add(pods []corev1.Pod, now time.Time) {
+	if p.pods == nil {
+		p.pods = map[types.UID]readiness{}
 	}
 	for i := range pods {
 		pod := &pods[i]
-		t.active++
+		p.active++
+		current := readinessOf(pod)
 		if !podhealth.IsDisrupted(pod) {
-			t.pods[pod.UID] = readinessOf(pod)
+			p.pods[pod.UID] = current
 		}
-		isReady := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-			return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-		})
-		if !isReady {
-			t.unready++
+		if !current.isReady {
+			p.unready++
 		}
 		lostAt := podhealth.UnreadySince(pod)
 		if !lostAt.IsZero() && now.Sub(lostAt) >= maxUnready {
-			t.longUnready++
+			p.longUnready++
 		}
 
 		if !hasRestartedTwice(pod, now) {
 			continue
 		}
 		switch {
-		case isReady:
-			t.restartedTwice.ready = true
+		case current.isReady:
+			p.restartedTwice.ready = true
 		case lostAt.IsZero():
-			t.restartedTwice.neverReady = true
+			p.restartedTwice.neverReady = true
 		default:
-			t.restartedTwice.noLongerReady = true
+			p.restartedTwice.noLongerReady = true
 		}
 	}
 }
@@ -94,24 +93,24 @@ func hasRestartedTwice(pod *corev1.Pod, now time.Time) bool {
 	})
 }
 
-// showsCrash reports whether the pods have stopped serving. hasFallen is set if a pod has become unavailable since the rollout.
-func (t *tally) showsCrash(d *appsv1.Deployment, hasFallen bool) bool {
+// showsCrash reports whether the pods have stopped serving. hasDropped is set if a pod has become unavailable since the rollout.
+func (p *podCounts) showsCrash(d *appsv1.Deployment, hasDropped bool) bool {
 	// A program may exit until its dependencies are reachable. That does no harm while the other pods serve.
-	if t.restartedTwice.neverReady && t.isMost(d, t.unready) {
+	if p.restartedTwice.neverReady && p.isMost(d, p.unready) {
 		return true
 	}
 	// Unless a pod has become unavailable, the restarts of a ready pod were those of its start.
-	if t.restartedTwice.ready && hasFallen {
+	if p.restartedTwice.ready && hasDropped {
 		return true
 	}
-	return t.restartedTwice.noLongerReady || t.isMost(d, t.longUnready)
+	return p.restartedTwice.noLongerReady || p.isMost(d, p.longUnready)
 }
 
 // isMost reports whether a number of the listed pods is more than half of the desired replicas, or of the sample.
-func (t *tally) isMost(d *appsv1.Deployment, count int32) bool {
+func (p *podCounts) isMost(d *appsv1.Deployment, count int32) bool {
 	all := ptr.Deref(d.Spec.Replicas, 1)
-	if t.isSample {
-		all = min(all, t.active)
+	if p.isSample {
+		all = min(all, p.active)
 	}
 	return 2*count > all
 }
