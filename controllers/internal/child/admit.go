@@ -16,16 +16,16 @@ import (
 )
 
 // admit decides whether a write to c may be sent now, and charges it to the write budget. The same charge covers the
-// dry runs of the followers, the later children that depend on the write.
+// dry runs of the later children that depend on the write.
 //
 // The retry of a failed write is not charged: the back-off already limits it, and the budget must not be empty when the
 // write finally succeeds.
-func (s *Set) admit(priority pace.Priority, c *child, followers ...*child) error {
+func (s *Set) admit(priority pace.Priority, c *child, toDryRun ...*child) error {
 	free, err := s.backOff(c)
 	if err != nil {
 		return err
 	}
-	for _, f := range followers { // the caller has checked that their retries are due
+	for _, f := range toDryRun { // the caller has checked that their retries are due
 		isRetry, _ := s.backOff(f)
 		free = free || isRetry
 	}
@@ -57,7 +57,10 @@ func (s *Set) backOff(c *child) (isRetry bool, err error) {
 // change.
 func (s *Set) stateOf(live client.Object, err error) Digest {
 	state := s.Applier.Digest(live)
-	if live != nil && (apierrors.IsConflict(err) && outcome.IsLostRace(err) || errors.As(err, new(*managedfields.TooLargeError))) {
+	if live == nil {
+		return state
+	}
+	if outcome.IsStaleVersion(err) || errors.As(err, new(*managedfields.TooLargeError)) {
 		return sha256.Sum256(append(state[:], live.GetResourceVersion()...))
 	}
 	return state
@@ -70,26 +73,36 @@ func (s *Set) stateOf(live client.Object, err error) Digest {
 //   - An adopted or re-created child would be garbage-collected if its Application is gone. That is harmless for the
 //     first child of a new Application.
 func (s *Set) confirm(ctx context.Context, c *child) error {
+	isFirstChild := c.live == nil && s.app.Status.ObservedGeneration <= 0
+	createsOrAdopts := c.live == nil || !metav1.IsControlledBy(c.live, s.app)
+	// The generation goes back after an etcd restore.
+	isUnconfirmed := c.mem.confirmed == 0 || c.mem.confirmed > s.app.Generation
+
 	var err error
-	switch {
-	case c.live == nil && s.app.Status.ObservedGeneration <= 0:
+	if isFirstChild {
 		err = s.checkCurrent(ctx, s.Client)
-	case c.live == nil, c.mem.confirmed == 0, c.mem.confirmed > s.app.Generation, !metav1.IsControlledBy(c.live, s.app):
+	} else if createsOrAdopts || isUnconfirmed {
 		err = s.checkCurrent(ctx, s.APIReader)
 	}
-	if err == nil {
-		c.mem.confirmed = s.app.Generation
+	if err != nil {
+		return err
 	}
-	return err
+	c.mem.confirmed = s.app.Generation
+	return nil
 }
 
 // checkCurrent reads the Application again, and returns outcome.ErrStale if it is gone, is being deleted, or has another spec.
 func (s *Set) checkCurrent(ctx context.Context, reader client.Reader) error {
 	current := &v1alpha1.Application{}
 	err := reader.Get(ctx, client.ObjectKeyFromObject(s.app), current, client.UnsafeDisableDeepCopy)
-	if apierrors.IsNotFound(err) ||
-		err == nil && (current.UID != s.app.UID || current.Generation != s.app.Generation || !current.DeletionTimestamp.IsZero()) {
+	if apierrors.IsNotFound(err) {
 		return outcome.ErrStale
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	if current.UID != s.app.UID || current.Generation != s.app.Generation || !current.DeletionTimestamp.IsZero() {
+		return outcome.ErrStale
+	}
+	return nil
 }

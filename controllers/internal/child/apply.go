@@ -20,9 +20,13 @@ func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 	results := make([]*outcome.Result, len(s.children))
 	for i, c := range s.children {
 		if !c.decided() {
-			c.result.Fail(s.despiteStatusWrites(ctx, c, func() error { return s.apply(ctx, c) }))
+			if err := s.despiteStatusWrites(ctx, c, func() error { return s.apply(ctx, c) }); err != nil {
+				c.result.Fail(err)
+			}
 		}
-		c.result.Fail(s.followRollout(ctx, c))
+		if err := s.followRollout(ctx, c); err != nil {
+			c.result.Fail(err)
+		}
 		if deployment, isDeployment := c.result.Live.(*appsv1.Deployment); isDeployment {
 			c.result.OldPods = reach.OldPods(deployment, s.mem.serving)
 		}
@@ -32,6 +36,7 @@ func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 	return results
 }
 
+// apply sends the writes for one child, or records why it sends none.
 func (s *Set) apply(ctx context.Context, c *child) error {
 	if c.plan == nil {
 		return s.prune(ctx, c)
@@ -46,11 +51,14 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	if len(c.plan.Steps) == 0 {
 		return s.execute(ctx, c, options)
 	}
+
+	// Keep the values that a mutating webhook has chosen, so that the apply does not replace the pods for them.
 	preserve, onlyMutated, err := s.matchMutations(c)
+	if err != nil {
+		return err
+	}
 	options.Preserve = preserve
 	switch {
-	case err != nil:
-		return err
 	case onlyMutated:
 		return s.applyIfUnmutated(ctx, c, options)
 	case s.app.Spec.Paused:
@@ -61,25 +69,38 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	return s.applyTogether(ctx, c, options)
 }
 
-// applyTogether executes the plan of a child unless the child has to wait for another one. It sends no dry run for a
-// follower whose retry is not due.
+// applyTogether executes the plan of a child unless the child has to wait for another one.
 func (s *Set) applyTogether(ctx context.Context, c *child, options ssa.Options) error {
+	// Check the other children without a request. One whose retry is not due counts as failed.
 	v, err := s.check(c)
-	if err == nil {
-		v, err = s.tryFollowers(c, v, s.isDue)
-	}
-	if err != nil || c.waits(v) {
+	if err != nil {
 		return err
 	}
-	if err := s.admit(pace.Required, c, v.followers...); err != nil {
+	v, err = s.tryLaterChildren(c, v, s.isDue)
+	if err != nil {
+		return err
+	}
+	if v.wait != "" {
+		c.setWaiting(v.wait)
+		return nil
+	}
+
+	// Charge the write budget, and make sure that the cached spec is current.
+	if err := s.admit(pace.Required, c, v.toDryRun...); err != nil {
 		return s.keepDiagnosis(c, err)
 	}
 	if err := s.confirm(ctx, c); err != nil {
 		return err
 	}
-	v, err = s.tryFollowers(c, v, func(follower *child) bool { return s.passesDryRun(ctx, follower) })
-	if err != nil || c.waits(v) {
+
+	// Send dry runs for the later children, so that an invalid spec changes nothing.
+	v, err = s.tryLaterChildren(c, v, func(later *child) bool { return s.passesDryRun(ctx, later) })
+	if err != nil {
 		return err
+	}
+	if v.wait != "" {
+		c.setWaiting(v.wait)
+		return nil
 	}
 	return s.execute(ctx, c, options)
 }
@@ -91,7 +112,8 @@ func (c *child) skip(why outcome.Action) error {
 
 // execute sends the requests in the plan of a child. The caller has already charged the first request to the write budget.
 func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error {
-	before, paid := c.live, true
+	before := c.live
+	paid := true
 	options.BeforeWrite = func(context.Context) error {
 		if paid {
 			paid = false
@@ -109,6 +131,8 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 	if err == nil {
 		return s.conclude(c, result)
 	}
+
+	// Earlier steps of the plan may have been stored, and the failed one too.
 	s.observe(c, result.Object)
 	c.result.Conflicts = result.Conflicts
 	s.suspectIfUnanswered(c, err)
@@ -137,10 +161,15 @@ func (s *Set) explainFailure(c *child) {
 	if c.plan == nil {
 		return
 	}
-	if last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live); c.backedOff && last.Action == "" && len(last.Conflicts) > 0 {
+	last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+	wasRejected := last.Action == ""
+	if c.backedOff && wasRejected && len(last.Conflicts) > 0 {
 		c.result.Conflicts = last.Conflicts
 	}
-	if _, denied := outcome.Denial(c.result.Err); denied && c.live != nil && c.live == c.plan.Live && len(c.plan.Steps) > 1 {
+
+	_, isDenied := outcome.Denial(c.result.Err)
+	isAtFirstOfSeveralSteps := c.live != nil && c.live == c.plan.Live && len(c.plan.Steps) > 1
+	if isDenied && isAtFirstOfSeveralSteps {
 		// The first of several steps changes only ownership, so a denial of that step concerns the live object.
 		c.result.Message = "If the denial is about " + c.result.Describe() + " as it is now, " +
 			"first correct the violation in an edit of the spec that changes nothing else"
@@ -153,7 +182,7 @@ func (s *Set) finish(ctx context.Context, c *child) {
 	if c.result.Err != nil {
 		state = s.stateOf(c.live, c.result.Err)
 		s.explainFailure(c)
-		if apierrors.IsConflict(c.result.Err) && outcome.IsLostRace(c.result.Err) {
+		if outcome.IsStaleVersion(c.result.Err) {
 			c.mem.suspect = suspectVersion{version: c.cached}
 		}
 	} else {

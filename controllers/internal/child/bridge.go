@@ -27,7 +27,10 @@ func (s *Set) bridge(c *child) error {
 		return err
 	}
 	plan.Conflicts = append(plan.Conflicts, c.plan.Conflicts...)
-	c.plan, c.final, c.result.Difference, c.result.Bridged = plan, c.plan.Target, plan.Difference, true
+	c.final = c.plan.Target
+	c.plan = plan
+	c.result.Difference = plan.Difference
+	c.result.Bridged = true
 	return nil
 }
 
@@ -60,7 +63,8 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	}
 	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
 	s.suspectIfUnanswered(c, err)
-	if s.observe(c, result.Object); err == nil && interim == final {
+	s.observe(c, result.Object)
+	if err == nil && interim == final {
 		c.mem.final = nil
 	}
 	return err
@@ -73,7 +77,8 @@ func (s *Set) fallback(c *child) (*ownership.Intent, error) {
 	if c.ID != desired.ServiceID || c.result.Live == nil || s.app.Spec.Paused {
 		return nil, nil
 	}
-	pods, err := s.byID(desired.DeploymentID).result, c.result.Err
+	pods := s.byID(desired.DeploymentID).result
+	err := c.result.Err
 	deployment, exists := pods.Live.(*appsv1.Deployment)
 	switch {
 	case c.result.Outcome == outcome.Waiting, err != nil && outcome.IsLocal(err):

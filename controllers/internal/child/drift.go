@@ -12,15 +12,19 @@ import (
 // detectDrift finds and counts the changes of other clients that an apply has reverted. A difference counts only if this process has seen
 // the child in sync with the same spec: another version of the operator may have applied other fields.
 func (s *Set) detectDrift(c *child) {
-	result, before := c.result, c.mem.baseline
+	result := c.result
+	before := c.mem.baseline
 	c.mem.baseline = baselineOf(result)
 	reordered := result.Outcome == outcome.Configured && !result.Difference.Reordered.Empty()
 	if reordered && !result.Difference.Untracked {
 		c.mem.reorders++
 	}
-	if before == nil || result.Outcome != outcome.Created && result.Outcome != outcome.Configured {
+	wasWritten := result.Outcome == outcome.Created || result.Outcome == outcome.Configured
+	if before == nil || !wasWritten {
 		return
 	}
+
+	// A yielded or mutated field differs from the spec anyway, so it is no drift.
 	restored := func(fields *fieldpath.Set) []string {
 		return slices.DeleteFunc(fieldPaths(fields), func(f string) bool { return slices.Contains(before, f) || slices.Contains(c.mem.baseline, f) })
 	}
@@ -52,5 +56,8 @@ func baselineOf(result *outcome.Result) []string {
 // that order too often. No manager owns an order, so no conflict stops two writers from alternating, and each change
 // replaces the pods.
 func (s *Set) keepsBeingReordered(c *child) bool {
-	return c.plan.Difference.OfOrderAlone() && (c.mem.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested)
+	if !c.plan.Difference.OfOrderAlone() {
+		return false
+	}
+	return c.mem.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested
 }

@@ -45,7 +45,8 @@ func (s *Set) logFailure(logger logr.Logger, c *child) {
 	if outcome.IsLocal(err) || c.backedOff {
 		return
 	}
-	if outcome.IsLostRace(err) && !retry.Persistent() || errors.As(err, new(*pace.ThrottledError)) {
+	isPassingRace := outcome.IsLostRace(err) && !retry.Persistent()
+	if isPassingRace || errors.As(err, new(*pace.ThrottledError)) {
 		logger = logger.V(outcome.LevelElided)
 	}
 	if outcome.StatusOf(err).Code == 0 {

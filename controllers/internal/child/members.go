@@ -50,7 +50,8 @@ func (s *Syncer) newSet(ctx context.Context, app *v1alpha1.Application, want *De
 	// the next.
 	for _, row := range desired.Table {
 		if name := s.formerName(ctx, app, row); name != "" {
-			add(row.Former(name), len(desired.Table)).result.Former = true
+			former := add(row.Former(name), len(desired.Table))
+			former.result.Former = true
 			return set
 		}
 	}
@@ -75,7 +76,8 @@ func (s *Syncer) isCached(ctx context.Context, app *v1alpha1.Application, row *d
 	if caches == nil {
 		return false
 	}
-	key, live := client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}, client.Object(row.Kind.New())
+	key := client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}
+	live := client.Object(row.Kind.New())
 	err := caches.Own.Get(ctx, key, live, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) {
 		live = row.Kind.Metadata()
@@ -94,7 +96,10 @@ func (s *Syncer) cachesOf(ctx context.Context, row *desired.Child) (*Caches, err
 // OptionalChildren returns the value of status.optionalChildren. A kind that cannot be read keeps its entry.
 func (s *Set) OptionalChildren() (kinds []string) {
 	for _, c := range s.children {
-		if c.IsOptional() && (c.result.Live != nil || s.isUnreadable(c)) {
+		if !c.IsOptional() {
+			continue
+		}
+		if c.result.Live != nil || s.isUnreadable(c) {
 			kinds = append(kinds, c.Kind.Kind)
 		}
 	}

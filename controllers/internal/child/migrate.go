@@ -24,8 +24,11 @@ import (
 func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
 		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim} {
-			if !c.decided() && c.live != nil && c.Wanted(s.app) && !s.app.Spec.Paused {
-				c.result.Fail(s.despiteStatusWrites(ctx, c, func() error { return migrate(ctx, c) }))
+			if c.decided() || c.live == nil || !c.Wanted(s.app) || s.app.Spec.Paused {
+				continue
+			}
+			if err := s.despiteStatusWrites(ctx, c, func() error { return migrate(ctx, c) }); err != nil {
+				c.result.Fail(err)
 			}
 		}
 	}

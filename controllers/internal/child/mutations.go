@@ -59,7 +59,8 @@ var noMutations = map[string]string{}
 // rememberMutations records the fields that admission has changed in a child that is in sync.
 func (s *Set) rememberMutations(c *child) (err error) {
 	c.mem.mutations, err = mutationsOf(c.result.Intent, c.live, *c.result.Mutated)
-	if c.mem.mutatedSpec = ""; len(c.mem.mutations) > 0 {
+	c.mem.mutatedSpec = ""
+	if len(c.mem.mutations) > 0 {
 		c.mem.mutatedSpec = s.want.unscaled.short()
 	}
 	return err
@@ -68,7 +69,8 @@ func (s *Set) rememberMutations(c *child) (err error) {
 // matchMutations compares the difference of a plan with the known mutations. It returns the fields of the pod template that keep their live
 // values, and whether the mutations are the whole difference. No field is kept if a new spec replaces the pods anyway.
 func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated bool, err error) {
-	if c.live == nil || c.mem.mutations != nil && len(c.mem.mutations) == 0 {
+	isKnownUnmutated := c.mem.mutations != nil && len(c.mem.mutations) == 0
+	if c.live == nil || isKnownUnmutated {
 		return nil, false, nil
 	}
 	difference := c.plan.Difference
@@ -82,6 +84,8 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 	if len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutations, current) {
 		return nil, true, nil
 	}
+
+	// Preserve the fields of the pod template that admission has mutated as before.
 	preserve = fieldpath.NewSet()
 	difference.Changed.Difference(difference.Missing).Iterate(func(path fieldpath.Path) {
 		if field := path.String(); managedfields.IsWithin(path, templatePath) && c.mem.mutations[field] == current[field] {
@@ -89,7 +93,11 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 		}
 	})
 	difference.Changed = difference.Changed.Difference(preserve)
-	if preserve.Empty() || c.mem.mutatedSpec != s.want.unscaled.short() && reach.ChangesPods(difference) {
+	if preserve.Empty() {
+		return nil, false, nil
+	}
+	isNewSpec := c.mem.mutatedSpec != s.want.unscaled.short()
+	if isNewSpec && reach.ChangesPods(difference) {
 		return nil, false, nil
 	}
 	return preserve, false, nil
@@ -102,10 +110,12 @@ func (s *Set) recoverMutations(c *child, difference ownership.Difference, curren
 	recorded = recorded && c.ID == desired.DeploymentID
 	switch {
 	case recorded && digest != digestOfMutations(inPodTemplate(current)):
+		// The pod template differs in another way than the status has recorded, so the mutations stay unknown.
 	case reportedSync(s.app).Status == metav1.ConditionTrue && difference.OfValuesAlone():
 		c.mem.mutations, c.mem.mutatedSpec = current, s.want.unscaled.short()
 	case recorded:
-		c.mem.mutations, c.mem.mutatedSpec = inPodTemplate(current), spec
+		c.mem.mutations = inPodTemplate(current)
+		c.mem.mutatedSpec = spec
 	}
 }
 
@@ -115,7 +125,8 @@ func (s *Set) applyIfUnmutated(ctx context.Context, c *child, options ssa.Option
 	if s.app.Spec.Paused {
 		return s.conclude(c, ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference})
 	}
-	accepted, err := false, s.admit(pace.Deferrable, c)
+	accepted := false
+	err := s.admit(pace.Deferrable, c)
 	if err == nil {
 		accepted, err = s.acceptsSpec(ctx, c)
 	}
@@ -128,6 +139,7 @@ func (s *Set) applyIfUnmutated(ctx context.Context, c *child, options ssa.Option
 	return s.execute(ctx, c, options)
 }
 
+// acceptsSpec sends a dry run, and reports whether admission now mutates fewer fields, and none to a new value.
 func (s *Set) acceptsSpec(ctx context.Context, c *child) (bool, error) {
 	if err := s.confirm(ctx, c); err != nil {
 		return false, err
@@ -149,7 +161,10 @@ func (s *Set) acceptsSpec(ctx context.Context, c *child) (bool, error) {
 }
 
 func isMutated(difference *ownership.Difference) bool {
-	return difference != nil && (!difference.Changed.Empty() || !difference.Reordered.Empty())
+	if difference == nil {
+		return false
+	}
+	return !difference.Changed.Empty() || !difference.Reordered.Empty()
 }
 
 // scheduleRecheck schedules the next check of a mutated child. After an update the check is due at once, because the
@@ -159,7 +174,8 @@ func (s *Set) scheduleRecheck(c *child) {
 		return
 	}
 	now, retry := s.Clock.Now(), &c.mem.retry
-	if c.recheckAt = retry.At(); c.result.Outcome == outcome.Configured {
+	c.recheckAt = retry.At()
+	if c.result.Outcome == outcome.Configured {
 		c.recheckAt = now
 	} else if retry.Err() != nil || !c.recheckAt.After(now) {
 		c.recheckAt = now.Add(pace.Jitter(recheckInterval))
@@ -167,7 +183,10 @@ func (s *Set) scheduleRecheck(c *child) {
 }
 
 func (s *Set) isRecheckDue(c *child, known ssa.Result) bool {
-	return isMutated(&known.Remaining) && !s.app.Spec.Paused && (c.mem.retry.Err() != nil || c.mem.retry.IsDue(s.Clock.Now()))
+	if !isMutated(&known.Remaining) || s.app.Spec.Paused {
+		return false
+	}
+	return c.mem.retry.Err() != nil || c.mem.retry.IsDue(s.Clock.Now())
 }
 
 // MutationDigest returns the value of status.mutationDigest: the digests of the spec and of the mutations of its pod template.

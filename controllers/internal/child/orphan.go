@@ -21,8 +21,11 @@ func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Mem
 	set := s.newSet(ctx, app, &Desired{}, mem)
 	for _, c := range set.children {
 		isLost, err := set.orphan(ctx, c)
-		if c.result.Fail(err); err != nil && failed == nil {
-			failed = c.result
+		if err != nil {
+			c.result.Fail(err)
+			if failed == nil {
+				failed = c.result
+			}
 		}
 		if isLost && c.Wanted(app) {
 			lost = append(lost, c.result.Describe())
@@ -36,26 +39,17 @@ func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Mem
 func (s *Set) orphan(ctx context.Context, c *child) (lost bool, err error) {
 	// Bypass the cache: a child that a stale cache misses would be deleted with the Application.
 	live := c.Kind.New()
-	if err := s.APIReader.Get(ctx, s.key(c), live); meta.IsNoMatchError(err) {
+	err = s.APIReader.Get(ctx, s.key(c), live)
+	if meta.IsNoMatchError(err) {
 		return false, nil
-	} else if apierrors.IsNotFound(err) {
-		// Confirm the 404 with a list. A load balancer may also respond with 404, but only the API server returns an
-		// empty list.
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(c.Kind.GroupVersionKind)
-		if err := s.APIReader.List(ctx, list, client.InNamespace(s.app.Namespace),
-			client.MatchingFields{"metadata.name": c.result.Name}); apierrors.IsNotFound(err) && c.IsOptional() {
-			return false, nil // its CustomResourceDefinition was deleted
-		} else if err != nil {
-			return false, err
-		}
-		if len(list.Items) > 0 {
-			return false, err
-		}
-		return c.mem.exists || meta.IsStatusConditionTrue(s.app.Status.Conditions, v1alpha1.ConditionSynced), nil
-	} else if err != nil {
+	}
+	if apierrors.IsNotFound(err) {
+		return s.confirmLost(ctx, c, err)
+	}
+	if err != nil {
 		return false, err
 	}
+
 	c.live = live
 	switch owner := metav1.GetControllerOf(live); {
 	case !live.GetDeletionTimestamp().IsZero():
@@ -66,11 +60,30 @@ func (s *Set) orphan(ctx context.Context, c *child) (lost bool, err error) {
 		return false, nil
 	}
 	patch, err := record.Release(live, s.app, desired.OwnLabels(s.app, c.Kind))
-	if err == nil {
-		_, err = s.patchOwnership(ctx, c, patch)
+	if err != nil {
+		return false, err
 	}
-	if err == nil {
-		c.result.Outcome = outcome.Orphaned
+	if _, err := s.patchOwnership(ctx, c, patch); err != nil {
+		return false, err
 	}
-	return false, err
+	c.result.Outcome = outcome.Orphaned
+	return false, nil
+}
+
+// confirmLost reports whether a child that was not found has existed. It confirms the 404 with a list: a load balancer may also
+// respond with 404, but only the API server returns an empty list.
+func (s *Set) confirmLost(ctx context.Context, c *child, notFound error) (bool, error) {
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(c.Kind.GroupVersionKind)
+	err := s.APIReader.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingFields{"metadata.name": c.result.Name})
+	if apierrors.IsNotFound(err) && c.IsOptional() {
+		return false, nil // its CustomResourceDefinition was deleted
+	}
+	if err != nil {
+		return false, err
+	}
+	if len(list.Items) > 0 {
+		return false, notFound
+	}
+	return c.mem.exists || meta.IsStatusConditionTrue(s.app.Status.Conditions, v1alpha1.ConditionSynced), nil
 }

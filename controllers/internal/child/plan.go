@@ -17,12 +17,16 @@ import (
 // Plan computes the requests that each child needs, without sending any.
 func (s *Set) Plan() {
 	for _, c := range s.children {
-		if !c.decided() {
-			c.result.Fail(s.plan(c))
+		if c.decided() {
+			continue
+		}
+		if err := s.plan(c); err != nil {
+			c.result.Fail(err)
 		}
 	}
 }
 
+// plan sets the plan of one child or, if no request is needed or allowed, its outcome.
 func (s *Set) plan(c *child) error {
 	if !c.Wanted(s.app) && c.result.Live == nil {
 		c.result.Outcome = outcome.Unwanted
@@ -43,14 +47,18 @@ func (s *Set) plan(c *child) error {
 	}
 
 	planned, err := s.planFor(c, intents[c.ID], c.live)
-	switch {
-	case err != nil, planned.Prune:
+	if err != nil {
 		return err
+	}
+	switch {
+	case planned.Prune:
+		return nil // Apply deletes a child that has neither a plan nor an outcome
 	case !c.Wanted(s.app): // it is already being deleted
 		c.result.Outcome, c.result.Live = outcome.Unwanted, nil
 		return nil
 	case planned.Apply == nil:
-		c.result.Outcome, c.result.Message = outcome.NameTaken, c.result.Describe()+" "+planned.Verdict.Reason
+		c.result.Outcome = outcome.NameTaken
+		c.result.Message = c.result.Describe() + " " + planned.Verdict.Reason
 		if planned.Verdict.Decision == adoption.Wait {
 			c.result.Outcome = outcome.Terminating
 		}
@@ -58,13 +66,23 @@ func (s *Set) plan(c *child) error {
 	case c.ID == desired.DeploymentID && c.live == nil:
 		// A missing Deployment waits only while a restore is in progress. It gets the same outcome as the restored
 		// child, NameTaken, even while the Application is paused.
-		if v, err := s.check(c); err != nil || c.waits(v) {
+		v, err := s.check(c)
+		if err != nil {
 			c.result.Outcome = outcome.NameTaken
 			return err
 		}
+		if v.wait != "" {
+			c.setWaiting(v.wait)
+			c.result.Outcome = outcome.NameTaken
+			return nil
+		}
 	}
+
 	c.plan = planned.Apply
-	c.result.Intent, c.result.Live, c.result.Conflicts, c.result.Difference = intents[c.ID], c.live, c.plan.Conflicts, c.plan.Difference
+	c.result.Intent = intents[c.ID]
+	c.result.Live = c.live
+	c.result.Conflicts = c.plan.Conflicts
+	c.result.Difference = c.plan.Difference
 	return nil
 }
 
@@ -86,14 +104,16 @@ func (s *Set) policy() ssa.Policy {
 // conclude decides the outcome of a child from the result of its plan.
 func (s *Set) conclude(c *child, result ssa.Result) error {
 	s.observe(c, result.Object)
-	c.result.Conflicts, c.exact = result.Conflicts, result.Exact
+	c.result.Conflicts = result.Conflicts
+	c.exact = result.Exact
 	switch {
 	case result.Action == ssa.Blocked && s.app.Spec.Paused:
 		c.result.Outcome = outcome.Paused
 	case result.Action == ssa.Blocked:
 		c.result.Outcome = outcome.Conflict
 	default:
-		c.result.Outcome, c.result.Mutated = outcome.Action(result.Action), &result.Remaining
+		c.result.Outcome = outcome.Action(result.Action)
+		c.result.Mutated = &result.Remaining
 		return s.rememberMutations(c)
 	}
 	return nil

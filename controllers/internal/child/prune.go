@@ -20,9 +20,15 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 			return err
 		}
 	}
-	if v, err := s.check(c); err != nil || c.waits(v) {
+	v, err := s.check(c)
+	if err != nil {
 		return err
 	}
+	if v.wait != "" {
+		c.setWaiting(v.wait)
+		return nil
+	}
+
 	if err := s.admit(pace.Required, c); err != nil {
 		return err
 	}

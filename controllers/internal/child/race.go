@@ -17,7 +17,14 @@ const maxRaces = 3
 // the write budget. Any other change, such as a deletion or a removed owner reference, is left to the next reconcile.
 func (s *Set) despiteStatusWrites(ctx context.Context, c *child, write func() error) error {
 	err := write()
-	for races := 0; races < maxRaces && apierrors.IsConflict(err) && s.refresh(ctx, c); races++ {
+	for range maxRaces {
+		if !apierrors.IsConflict(err) {
+			break
+		}
+		onlyStatusChanged := s.refresh(ctx, c)
+		if !onlyStatusChanged {
+			break
+		}
 		c.repeating = true
 		err = write()
 	}
@@ -32,8 +39,11 @@ func (s *Set) refresh(ctx context.Context, c *child) bool {
 		return false
 	}
 	live, err := s.readUncached(ctx, c)
-	if err != nil || live == nil || live.GetResourceVersion() == c.live.GetResourceVersion() ||
-		managedfields.CheckSize(live) != nil || s.Applier.Digest(live) != s.Applier.Digest(c.live) {
+	if err != nil || live == nil || live.GetResourceVersion() == c.live.GetResourceVersion() {
+		return false
+	}
+	hasSameContent := managedfields.CheckSize(live) == nil && s.Applier.Digest(live) == s.Applier.Digest(c.live)
+	if !hasSameContent {
 		return false
 	}
 	if c.plan != nil {
@@ -41,7 +51,9 @@ func (s *Set) refresh(ctx context.Context, c *child) bool {
 		if err != nil || planned.Apply == nil {
 			return false
 		}
-		c.plan, c.final, c.result.Bridged = planned.Apply, nil, false
+		c.plan = planned.Apply
+		c.final = nil
+		c.result.Bridged = false
 	}
 	if found := c.result.Found; found != nil && found.GetGeneration() == live.GetGeneration() {
 		c.result.Found = live // its status may show a complete rollout, which the repeated write is about to hide

@@ -34,7 +34,8 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 			err = managedfields.CheckSize(live)
 		}
 		if err != nil {
-			c.result.Fail(err).ReadFailed = true
+			c.result.Fail(err)
+			c.result.ReadFailed = true
 			continue
 		}
 		if live != nil && together.Ignores(app, c.Child, live) {
@@ -55,26 +56,46 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 // select by. So if both miss, read queries the API server in two cases: the object existed before, or the Application
 // is paused, so that no rejected creation would reveal the object.
 func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
-	key, live, foreign, wanted := s.key(c), c.Kind.New(), c.Kind.Metadata(), c.Wanted(s.app)
+	wanted := c.Wanted(s.app)
 	caches, err := s.cachesOf(ctx, c.Child)
 	if outcome.IsKindMissing(err) && !wanted {
 		return nil, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return nil, err
 	}
+
 	// The foreign cache comes first: for a child without the operator's label, the other cache would wait for a write that it never sees.
-	switch err := caches.Foreign.Get(ctx, key, foreign); {
-	case apierrors.IsNotFound(err):
-	case err != nil:
+	key := s.key(c)
+	foreign := c.Kind.Metadata()
+	err = caches.Foreign.Get(ctx, key, foreign)
+	if client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("reading %s %s from the cache of foreign objects: %w", c.Kind.Kind, key, err)
-	case !metav1.IsControlledBy(foreign, s.app) && (metav1.GetControllerOfNoCopy(foreign) != nil || !wanted):
+	}
+	if err == nil {
+		mayBeAdopted := wanted && metav1.GetControllerOfNoCopy(foreign) == nil
+		if mayBeAdopted || metav1.IsControlledBy(foreign, s.app) {
+			return s.readUncached(ctx, c)
+		}
 		return foreign, nil
-	default:
-		return s.readUncached(ctx, c)
 	}
 
-	switch err := caches.Own.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
-	case err == nil && oversized.IsStub(live):
+	// Then comes the cache of the objects with the operator's label.
+	live := c.Kind.New()
+	err = caches.Own.Get(ctx, key, live, client.UnsafeDisableDeepCopy)
+	if apierrors.IsNotFound(err) {
+		mayBeMissed := c.mem.exists || s.app.Spec.Paused
+		if wanted && mayBeMissed {
+			return s.readUncached(ctx, c)
+		}
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("reading %s %s from the cache: %w", c.Kind.Kind, key, err)
+	}
+
+	// Of an oversized object, the cache has only a placeholder.
+	if oversized.IsStub(live) {
 		if !wanted && !metav1.IsControlledBy(live, s.app) {
 			return live, nil
 		}
@@ -82,21 +103,17 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 			return nil, err
 		}
 		return s.readUncached(ctx, c)
-	case err == nil:
-		if c.cached = live.GetResourceVersion(); c.cached != c.mem.suspect.version {
-			c.mem.suspect = suspectVersion{}
-		} else if c.mem.suspect.usableFor != s.want.key() {
-			return s.readDespiteCache(ctx, c)
-		}
-		live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)
-		return live, nil
-	case !apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("reading %s %s from the cache: %w", c.Kind.Kind, key, err)
-	case wanted && (c.mem.exists || s.app.Spec.Paused):
-		return s.readUncached(ctx, c)
-	default:
-		return nil, nil
 	}
+
+	// Trust the cached version, unless an earlier request has shown that it may be stale.
+	c.cached = live.GetResourceVersion()
+	if c.cached != c.mem.suspect.version {
+		c.mem.suspect = suspectVersion{}
+	} else if c.mem.suspect.unansweredSpec != s.want.key() {
+		return s.readDespiteCache(ctx, c)
+	}
+	live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)
+	return live, nil
 }
 
 // suspectIfUnanswered marks the cached version of a child as suspect if a failed write may have been stored nevertheless.
@@ -105,7 +122,7 @@ func (s *Set) suspectIfUnanswered(c *child, err error) {
 		return
 	}
 	if class := outcome.Classify(err); class == outcome.FailureTransient || class == outcome.FailureServer {
-		c.mem.suspect = suspectVersion{version: c.cached, usableFor: s.want.key()}
+		c.mem.suspect = suspectVersion{version: c.cached, unansweredSpec: s.want.key()}
 	}
 }
 
@@ -133,12 +150,17 @@ func (s *Set) readUncached(ctx context.Context, c *child) (client.Object, error)
 // observe records the latest known state of a child.
 func (s *Set) observe(c *child, live client.Object) {
 	controlled := live != nil && metav1.IsControlledBy(live, s.app)
-	c.live, c.mem.exists = live, controlled || live != nil && c.mem.exists
+	c.live = live
+	if live == nil {
+		c.mem.exists = false
+	}
 	if controlled {
+		c.mem.exists = true
 		c.result.Live = live
 	}
 	if deployment, ok := live.(*appsv1.Deployment); ok && controlled {
-		s.mem.replicas, s.mem.serving = deployment.Spec.Replicas, reach.Serving(deployment, s.mem.serving)
+		s.mem.replicas = deployment.Spec.Replicas
+		s.mem.serving = reach.Serving(deployment, s.mem.serving)
 	} else if s.mem.replicas == nil {
 		s.mem.replicas = together.ReportedReplicas(s.app)
 	}
@@ -158,6 +180,7 @@ func (s *Syncer) Remaining(ctx context.Context, app *v1alpha1.Application) ([]ow
 		live := row.Kind.New()
 		switch err := caches.Own.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}, live); {
 		case apierrors.IsNotFound(err):
+			// The child is gone.
 		case err != nil:
 			return nil, fmt.Errorf("reading %s %s from the cache: %w", row.Kind.Kind, row.Name(app), err)
 		case metav1.IsControlledBy(live, app):

@@ -64,6 +64,8 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	case deployment.Yielded() && deployment.HasConflict(desired.ReplicasPath): // the pin would overwrite another manager's count
 		return false, nil
 	}
+
+	// Set the autoscaler's minimum and maximum to the count.
 	pinned, err := c.Pinned(s.Applier.Types, s.app, int32(replicas)) //nolint:gosec // the count comes from an int32 of the spec
 	if err != nil {
 		return true, err
@@ -77,14 +79,19 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 			return true, err
 		}
 		result, err := s.Applier.Execute(ctx, plan, ssa.Options{})
-		if s.observe(c, result.Object); err != nil {
+		s.observe(c, result.Object)
+		if err != nil {
 			s.suspectIfUnanswered(c, err)
 			return true, err
 		}
 		c.mem.pinned, c.mem.pinnedTo = s.Clock.Now(), replicas
 	}
+
+	// Wait until its controller can no longer write an earlier count.
 	if until := c.mem.pinned.Add(lateScale); until.After(s.Clock.Now()) {
-		c.result.Outcome, c.result.Message, c.recheckAt = outcome.Terminating, c.result.Describe()+" is about to be deleted", until
+		c.result.Outcome = outcome.Terminating
+		c.result.Message = c.result.Describe() + " is about to be deleted"
+		c.recheckAt = until
 		return true, nil
 	}
 	c.mem.pinnedTo = 0

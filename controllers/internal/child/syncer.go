@@ -139,9 +139,9 @@ type childMemory struct {
 // may have been stored. The client's reads wait only for the writes that have succeeded.
 type suspectVersion struct {
 	version string
-	// usableFor is the key of the spec whose write got no response, or empty. For that spec, the repeated write reveals a stale
-	// version. Another spec may match that version and cause no write.
-	usableFor string
+	// unansweredSpec identifies the spec of the last write that got no response. It is empty if every write was answered. For that
+	// spec, the repeated write reveals a stale version. Another spec may match that version and cause no write.
+	unansweredSpec string
 }
 
 // setSpec drops the state that belongs to an earlier spec. A new replica count alone keeps the counters, because an autoscaler may change it

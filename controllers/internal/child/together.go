@@ -17,8 +17,8 @@ import (
 type verdict struct {
 	// wait is the reason why the child has to wait, or empty.
 	wait string
-	// followers are the later children that have yet to pass a dry run before the write.
-	followers []*child
+	// toDryRun are the later children that have yet to pass a dry run before the write.
+	toDryRun []*child
 }
 
 // check returns the verdict for a child, given the results so far.
@@ -27,11 +27,11 @@ func (s *Set) check(c *child) (verdict, error) {
 	for i, other := range s.children {
 		children[i] = s.snapshot(other)
 	}
-	wait, followers, err := together.Check(s.app, c.ID, children)
+	wait, toDryRun, err := together.Check(s.app, c.ID, children)
 	v := verdict{wait: wait}
-	for _, id := range followers {
-		if follower := s.byID(id); !follower.passed {
-			v.followers = append(v.followers, follower)
+	for _, id := range toDryRun {
+		if later := s.byID(id); !later.passed {
+			v.toDryRun = append(v.toDryRun, later)
 		}
 	}
 	return v, err
@@ -46,44 +46,55 @@ func (s *Set) snapshot(c *child) together.Child {
 			Live: r.Live, Desired: r.Intent, Stuck: c.decided() && !r.InSync(), Yielded: r.Yielded(),
 			ReadFailed: r.ReadFailed && !outcome.IsKindMissing(r.Err),
 		},
-		Invalid: r.Err != nil && (outcome.NeedsNewSpec(r.Err) || r.Deferred() && c.plan != nil),
 		Existed: c.ID == desired.DeploymentID && s.mem.replicas != nil,
+	}
+	if r.Err != nil {
+		isUnanswered := r.Deferred() && c.plan != nil
+		snapshot.Invalid = outcome.NeedsNewSpec(r.Err) || isUnanswered
 	}
 	if r.Live == nil && c.live != nil {
 		snapshot.Foreign = c.live
 	}
 	if c.plan != nil && !r.InSync() {
-		snapshot.Steps, snapshot.Difference, snapshot.Conflicts = c.plan.Steps, c.plan.Difference, c.plan.Conflicts
+		snapshot.Steps = c.plan.Steps
+		snapshot.Difference = c.plan.Difference
+		snapshot.Conflicts = c.plan.Conflicts
 	}
 	return snapshot
 }
 
-// tryFollowers calls passes for each follower of a child, and returns the updated verdict. When passes fails, it has
-// set the outcome of that follower.
-func (s *Set) tryFollowers(c *child, v verdict, passes func(*child) bool) (_ verdict, err error) {
-	for _, follower := range v.followers {
-		if slices.Contains(v.followers, follower) && !passes(follower) { // a new verdict may have fewer followers
-			if v, err = s.check(c); err != nil {
-				break
-			}
+// tryLaterChildren calls passes for each child that needs a dry run before c is written, and returns the updated verdict. When
+// passes fails, it has set the outcome of that child.
+func (s *Set) tryLaterChildren(c *child, v verdict, passes func(*child) bool) (_ verdict, err error) {
+	for _, later := range v.toDryRun {
+		if !slices.Contains(v.toDryRun, later) {
+			continue // the new verdict no longer needs this dry run
+		}
+		if passes(later) {
+			continue
+		}
+		v, err = s.check(c)
+		if err != nil {
+			return v, err
 		}
 	}
-	return v, err
+	return v, nil
 }
 
 // isDue reports whether a request for a child may be sent now. If not, it sets the child's outcome from its last error.
 func (s *Set) isDue(c *child) bool {
-	_, err := s.backOff(c)
-	c.result.Fail(err)
-	return err == nil
+	if _, err := s.backOff(c); err != nil {
+		c.result.Fail(err)
+		return false
+	}
+	return true
 }
 
-// waits reports whether a verdict makes the child wait, and if so sets the outcome Waiting.
-func (c *child) waits(v verdict) bool {
-	if v.wait != "" {
-		c.result.Outcome, c.result.Message, c.sent = outcome.Waiting, c.result.Describe()+" "+v.wait, false
-	}
-	return v.wait != ""
+// setWaiting sets the outcome Waiting. The reason is a sentence without its subject.
+func (c *child) setWaiting(reason string) {
+	c.result.Outcome = outcome.Waiting
+	c.result.Message = c.result.Describe() + " " + reason
+	c.sent = false
 }
 
 // passesDryRun reports whether the API server would accept the plan of a child. If not, the response decides the child's outcome.
@@ -106,6 +117,8 @@ func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
 		return true
 	}
 	c.sent = true
-	c.result.Fail(err)
+	if err != nil {
+		c.result.Fail(err)
+	}
 	return false
 }
