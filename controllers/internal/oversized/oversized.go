@@ -44,13 +44,15 @@ func Stub(object client.Object) client.Object {
 	if app, isApplication := object.(*v1alpha1.Application); isApplication {
 		small, _ := stub.(*v1alpha1.Application)
 		summary := &small.Status
-		small.Spec.ServiceName, summary.Phase = app.Spec.ServiceName, app.Status.Phase
+		small.Spec.ServiceName = app.Spec.ServiceName
+		summary.Phase = app.Status.Phase
 		for _, c := range app.Status.Conditions {
 			if slices.Contains(v1alpha1.OwnConditions, c.Type) {
 				summary.Conditions = append(summary.Conditions, metav1.Condition{Type: c.Type, Status: c.Status, Reason: c.Reason})
 			}
 		}
-		if summary.Conflicts = app.Status.Conflicts; exceeds(reflect.ValueOf(stub)) {
+		summary.Conflicts = app.Status.Conflicts
+		if exceeds(reflect.ValueOf(stub)) {
 			summary.Conflicts = nil
 		}
 	}
