@@ -75,7 +75,8 @@ func (b *Budget) Cause(now time.Time) (cause string, wait time.Duration) {
 	if b.cause == "" {
 		return "", 0
 	}
-	if wait = b.until(recovered*float64(b.limiter.Burst()), now); wait == 0 {
+	wait = b.until(recovered*float64(b.limiter.Burst()), now)
+	if wait == 0 {
 		b.cause = ""
 	}
 	return b.cause, wait
