@@ -31,7 +31,10 @@ type conditionSummary struct {
 // needsEvent reports whether the condition has changed enough since was to need an Event. A new message counts only
 // together with a new generation, because the API server may vary its wording.
 func (c conditionSummary) needsEvent(was conditionSummary) bool {
-	return c.status != was.status || c.reason != was.reason || c.generation != was.generation && c.failure != was.failure
+	if c.status != was.status || c.reason != was.reason {
+		return true
+	}
+	return c.generation != was.generation && c.failure != was.failure
 }
 
 func newAnnouncement(reported *v1alpha1.ApplicationStatus) *announcement {

@@ -75,8 +75,9 @@ func (r *Reporter) announce(
 // changed the child looks there first.
 func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.Condition, children []*outcome.Result) {
 	for _, child := range children {
-		undone := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
-		if child.Live != nil && (len(child.Conflicts) > 0 || undone) {
+		isReverted := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
+		isContested := len(child.Conflicts) > 0 || isReverted
+		if child.Live != nil && isContested {
 			r.Recorder.Eventf(child.Live, app, corev1.EventTypeWarning, synced.Reason, actionReconcile, "%s", printable.Line(synced.Message, maxNote))
 		}
 	}
@@ -150,7 +151,8 @@ func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, children []*outcom
 
 // announceRestored reports restored fields on the Application and on the child.
 func (r *Reporter) announceRestored(app *v1alpha1.Application, child *outcome.Result) {
-	note := fmt.Sprintf("Another client changed or removed fields of %s that the spec sets, and the operator restored them. To change them, or to roll back, change Application %s. Restored: %s",
+	note := fmt.Sprintf("Another client changed or removed fields of %s that the spec sets, and the operator restored them. "+
+		"To change them, or to roll back, change Application %s. Restored: %s",
 		child.Describe(), app.Name, strings.Join(child.Restored, ", "))
 	note = printable.Line(note, maxNote)
 	r.Recorder.Eventf(unversioned(app), fieldsOf(app, child.Kind, child.Restored), corev1.EventTypeWarning,

@@ -38,7 +38,12 @@ func canWait(stored, history []v1alpha1.Revision) bool {
 		r.Crashed = r.Crashed || was.Crashed
 		return equality.Semantic.DeepEqual(r, was)
 	})
-	return last >= 0 && (last < len(history)-1 || was.Crashed && !history[last].Crashed)
+	if last < 0 {
+		return false
+	}
+	hasNewRevisions := last < len(history)-1
+	isMarkCleared := was.Crashed && !history[last].Crashed
+	return hasNewRevisions || isMarkCleared
 }
 
 // lacksHistory recognizes the rejection of status.history by the CRD of an earlier release.

@@ -22,11 +22,13 @@ func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error 
 	var cause, reason, note string
 	switch {
 	case outcome.IsTooLarge(err):
-		cause, reason = "the Application is too large", v1alpha1.ReasonInvalid
+		cause = "the Application is too large"
+		reason = v1alpha1.ReasonInvalid
 		note = fmt.Sprintf("Application %s is too large for its status to be stored, so the status is not updated: make the spec smaller", app.Name)
 	case isOldDefinition(err):
-		cause, reason, note = "the CustomResourceDefinition has to be updated: it is older than the operator", v1alpha1.ReasonDefinitionOutdated,
-			oldDefinitionMessage(app, outcome.ServerMessage(err))
+		cause = "the CustomResourceDefinition has to be updated: it is older than the operator"
+		reason = v1alpha1.ReasonDefinitionOutdated
+		note = oldDefinitionMessage(app, outcome.ServerMessage(err))
 	case isDroppedVersion(err):
 		cause = "the CustomResourceDefinition has to be updated: it no longer has a version that managedFields refer to"
 		reason, note = v1alpha1.ReasonVersionDropped, droppedVersionMessage(app, outcome.ServerMessage(err))

@@ -38,8 +38,8 @@ type Memory struct {
 
 	// written is the time of the last apply of the status.
 	written atomic.Pointer[time.Time]
-	// lostAt is the resourceVersion at which the last apply lost a race, or empty.
-	lostAt string
+	// rejectedVersion is the resourceVersion that the API server rejected as stale in the last apply, or empty.
+	rejectedVersion string
 	// historyRejected is the last release whose history the CRD has rejected, and marksRejected the last one whose
 	// field crashed it has rejected.
 	historyRejected, marksRejected release

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,27 +19,36 @@ func (r *Reporter) applier() *ssa.Applier {
 	return &ssa.Applier{Client: r.Client, Types: r.Types, FieldManager: record.Status.Name, Subresource: record.Status.Subresource}
 }
 
+// applyAt applies the status to one resourceVersion of the Application, or to any if the version is empty.
+func (r *Reporter) applyAt(ctx context.Context, app *v1alpha1.Application, version string, steps []*ownership.Intent) error {
+	live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{UID: app.UID, ResourceVersion: version}}
+	_, err := r.applier().Execute(ctx, &ssa.Plan{Live: live, Steps: steps}, ssa.Options{AfterWrite: r.CountApply})
+	return err
+}
+
 // send applies the status to the version of the Application that it was derived from. The status subresource ignores the UID, so only the
 // resourceVersion protects a later Application with the same name.
-//
-// With that precondition, an Application that is edited continuously would never get a status. So after the second lost
-// race in a row, send reads the Application from the API server and, if only its spec has changed, applies the status
-// without a resourceVersion.
 func (r *Reporter) send(ctx context.Context, app *v1alpha1.Application, mem *Memory, steps []*ownership.Intent) error {
-	applyTo := func(version string) error {
-		live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{UID: app.UID, ResourceVersion: version}}
-		_, err := r.applier().Execute(ctx, &ssa.Plan{Live: live, Steps: steps}, ssa.Options{AfterWrite: r.CountApply})
+	err := r.applyAt(ctx, app, app.ResourceVersion, steps)
+	if !outcome.IsStaleVersion(err) {
+		mem.rejectedVersion = ""
 		return err
 	}
-	err, lostBefore := applyTo(app.ResourceVersion), mem.lostAt
-	if mem.lostAt = ""; !apierrors.IsConflict(err) || !outcome.IsLostRace(err) {
-		return err
+
+	// An Application that is edited continuously would never get a status, so the second rejection drops the precondition.
+	isSecondRejection := mem.rejectedVersion != "" && mem.rejectedVersion != app.ResourceVersion
+	mem.rejectedVersion = app.ResourceVersion
+	if isSecondRejection && r.onlySpecHasChanged(ctx, app) {
+		return r.applyAt(ctx, app, "", steps)
 	}
-	mem.lostAt = app.ResourceVersion
+	return err
+}
+
+// onlySpecHasChanged reads the Application from the API server, and reports whether it has a newer spec and the same status.
+func (r *Reporter) onlySpecHasChanged(ctx context.Context, app *v1alpha1.Application) bool {
 	current := &v1alpha1.Application{}
-	if lostBefore == "" || lostBefore == app.ResourceVersion || r.APIReader.Get(ctx, client.ObjectKeyFromObject(app), current) != nil ||
-		current.UID != app.UID || current.Generation <= app.Generation || !equality.Semantic.DeepEqual(current.Status, app.Status) {
-		return err
+	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(app), current); err != nil {
+		return false
 	}
-	return applyTo("")
+	return current.UID == app.UID && current.Generation > app.Generation && equality.Semantic.DeepEqual(current.Status, app.Status)
 }

@@ -29,14 +29,21 @@ func (r *Reporter) applyStatus(
 		}
 	}
 	derived = mem.storable(app, derived)
+
 	// New revisions and a cleared mark alone cause no write, so that an upgrade or a restart of the operator writes nothing.
 	// Unless a write is certain, the status is therefore compared without them.
-	isAlone, compared := record.HasStatusAlone(app), derived
-	if canWait(app.Status.History, derived.History) && (!isAlone || priorityOf(&app.Status, derived) != pace.Required) {
-		compared = withHistory(derived, app.Status.History)
+	isSoleManager := record.HasStatusAlone(app)
+	compared := derived
+	if canWait(app.Status.History, derived.History) {
+		isWriteCertain := isSoleManager && priorityOf(&app.Status, derived) == pace.Required
+		if !isWriteCertain {
+			compared = withHistory(derived, app.Status.History)
+		}
 	}
+
+	// The most common cases need no plan: nothing has changed, or only the counts have.
 	now := r.Clock.Now()
-	if isAlone && record.HasAppliedStatus(app) { // the most common cases need no plan
+	if isSoleManager && record.HasAppliedStatus(app) {
 		if equality.Semantic.DeepEqual(&app.Status, compared) {
 			r.logElided(ctx)
 			return compared, nil
@@ -45,6 +52,8 @@ func (r *Reporter) applyStatus(
 			return nil, err
 		}
 	}
+
+	// Plan the apply, and decide whether it is sent now.
 	reported, plan, err := r.plan(app, compared)
 	if err != nil {
 		return nil, err
@@ -62,15 +71,22 @@ func (r *Reporter) applyStatus(
 	if err := mem.Budget.Spend(priorityOf(&app.Status, reported), now); err != nil {
 		return nil, err
 	}
+
+	// The write takes the new revisions along.
 	if compared != derived {
-		if reported, plan, err = r.plan(app, derived); err != nil {
+		reported, plan, err = r.plan(app, derived)
+		if err != nil {
 			return nil, err
 		}
 	}
 	err = r.send(ctx, app, mem, plan.Steps)
-	if rest := mem.reject(derived, err); rest != nil {
+
+	// An older CRD rejects the history. Send the rest of the status.
+	rest := mem.reject(derived, err)
+	if rest != nil {
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Omitting the part of status.history that the CustomResourceDefinition lacks")
-		if reported, plan, err = r.plan(app, rest); err != nil {
+		reported, plan, err = r.plan(app, rest)
+		if err != nil {
 			return nil, err
 		}
 		err = r.send(ctx, app, mem, plan.Steps)
@@ -96,8 +112,10 @@ func (r *Reporter) plan(app *v1alpha1.Application, derived *v1alpha1.Application
 	if err != nil {
 		return nil, nil, err
 	}
-	isAlone, live := record.HasStatusAlone(app), record.WithoutSpec(app)
-	if isAlone && (app.Status.ObservedGeneration != derived.ObservedGeneration || app.Status.Message != derived.Message) {
+	isAlone := record.HasStatusAlone(app)
+	live := record.WithoutSpec(app)
+	hasChanged := app.Status.ObservedGeneration != derived.ObservedGeneration || app.Status.Message != derived.Message
+	if isAlone && hasChanged {
 		// The status differs in a field that is always applied, and has no other manager, so no comparison is needed.
 		return derived, &ssa.Plan{Steps: []*ownership.Intent{intent}}, nil
 	}
