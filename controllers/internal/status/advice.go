@@ -37,10 +37,14 @@ const (
 // remedies lists the ways to resolve the conflict on one field.
 func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, field ownership.FieldConflict) string {
 	conflict := field.Conflicts[0]
-	isScaledToZero, excludes := conflict.Owner() == managedfields.ScaledToZero, conflict.Against != ""
+	isScaledToZero := conflict.Owner() == managedfields.ScaledToZero
+	excludes := conflict.Against != ""
+
+	// First come the remedies that edit the spec, if one of its fields can set the conflicting one.
 	var ways []string
 	source, exists := sourceOf(sources, c, conflict)
-	if exists = exists && source.Held; c.Intent != nil && !excludes {
+	exists = exists && source.Held
+	if c.Intent != nil && !excludes {
 		source, exists = sources.ToSet(c.Kind, conflict.Path)
 	}
 	if exists {
@@ -58,7 +62,10 @@ func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, fi
 	if isScaledToZero {
 		ways = append(ways, "scale the object to the count in the spec")
 	}
-	switch mayKeepWriting := slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) }); {
+
+	// The last remedy takes the field from its manager.
+	mayKeepWriting := slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) })
+	switch {
 	case conflict.Owner() == record.Kept:
 		return "put the kept value into Git, or " + takeField
 	case mayKeepWriting && !slices.ContainsFunc(field.Conflicts, ownership.Conflict.IsFirm):
@@ -88,8 +95,9 @@ func liveValues(c *outcome.Result) liveValue {
 func wayToSet(source desired.Source, c *outcome.Result, valueAt liveValue, conflict ownership.Conflict) string {
 	live, exists := valueAt(conflict.Path)
 	text, _ := live.(string)
+	isAllowedValue := len(source.Values) == 0 || slices.Contains(source.Values, text)
 	switch {
-	case !source.Settable, conflict.Refused, len(source.Values) > 0 && !slices.Contains(source.Values, text):
+	case !source.Settable, conflict.Refused, !isAllowedValue:
 		return ""
 	case !exists:
 		return "" // the value is gone but its owner remains, so every value conflicts
@@ -110,7 +118,10 @@ var protocolKey = regexp.MustCompile(`protocol="\w+"`)
 // wayToSetPort returns the remedy that gives a port of the spec the number of the live port, if both have the same protocol.
 func wayToSetPort(source desired.Source, kind string, conflict ownership.Conflict) string {
 	live := protocolKey.FindString(conflict.Field)
-	if live == "" || conflict.Against != "" && protocolKey.FindString(conflict.Against) != live {
+	if live == "" {
+		return ""
+	}
+	if conflict.Against != "" && protocolKey.FindString(conflict.Against) != live {
 		return ""
 	}
 	number := "port"
@@ -122,12 +133,16 @@ func wayToSetPort(source desired.Source, kind string, conflict ownership.Conflic
 
 // wayToRemove returns the remedy that removes the field from the spec, if there is one.
 func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
+	if !source.Removable {
+		return ""
+	}
 	// A field that is already absent from the spec cannot be removed.
-	if !source.Removable || conflict.Against != "" && managedfields.IsWithin(conflict.Path, conflict.AgainstPath) {
+	if conflict.Against != "" && managedfields.IsWithin(conflict.Path, conflict.AgainstPath) {
 		return ""
 	}
 	way := "remove it from " + cmp.Or(source.Partial, "the spec")
-	if !conflict.IsRepeated() && slices.ContainsFunc(source.Path[:len(source.Path)-1], func(e fieldpath.PathElement) bool { return e.Key != nil }) {
+	isInListEntry := slices.ContainsFunc(source.Path[:len(source.Path)-1], func(e fieldpath.PathElement) bool { return e.Key != nil })
+	if isInListEntry && !conflict.IsRepeated() {
 		way += " but keep its list entry" // without the entry, the API server would remove the live one
 	}
 	return way
@@ -140,11 +155,12 @@ func advice(sources *desired.Sources, result *outcome.Result) string {
 	valueAt := liveValues(result)
 	for i, field := range firstOf(ownership.GroupByField(result.Conflicts), maxConflicts) { // the status does not list further fields
 		way := remedies(sources, result, valueAt, field)
-		switch {
-		case !slices.Contains(ways, way):
+		isNewWay := !slices.Contains(ways, way)
+		if isNewWay {
 			ways = append(ways, way)
-			fallthrough
-		case i < maxNamedConflicts:
+		}
+		// Each remedy names at least one field.
+		if isNewWay || i < maxNamedConflicts {
 			fields[way] = append(fields[way], displayPath(field.Field))
 		}
 	}

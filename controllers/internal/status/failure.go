@@ -34,7 +34,8 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	if stalled, ok := stalledState(sync, rollout{}); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
-	status.Phase, status.ObservedGeneration = v1alpha1.PhaseFailed, app.Generation
+	status.Phase = v1alpha1.PhaseFailed
+	status.ObservedGeneration = app.Generation
 	return status, true
 }
 

@@ -175,6 +175,7 @@ func specPortOf(app *v1alpha1.Application, ports []v1alpha1.Port, number int32, 
 	return &specPort{ports[n], "spec.portName", "spec.servicePort"}
 }
 
+// onPorts warns about ports of the Service that do not reach the container port that the author probably meant.
 func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, service *corev1.Service, pods *corev1.PodSpec) {
 	byName, ports := portNumbers(pods), app.Ports()
 	for _, port := range service.Spec.Ports {
@@ -182,20 +183,22 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 			return
 		}
 		protocol := cmp.Or(port.Protocol, corev1.ProtocolTCP)
-		number, isNamed := port.TargetPort.IntVal, port.TargetPort.Type == intstr.String
+		number := port.TargetPort.IntVal
+		isNamed := port.TargetPort.Type == intstr.String
 		if isNamed {
 			number = byName[namedPort{port.TargetPort.StrVal, protocol}]
 		}
 		own := specPortOf(app, ports, port.Port, protocol)
+		isFromSpec := func() bool { return own != nil || isFromPartial(sources, port) }
 		switch main := app.Spec.Port; {
-		case isNamed && number == 0 && (own != nil || isFromPartial(sources, port)):
+		case isNamed && number == 0 && isFromSpec():
 			remedy := "give a port of a container that name, or correct targetPort"
 			if own != nil && port.TargetPort.StrVal == own.Name { // another manager has renamed the container's port
 				remedy = "set " + own.nameField + " to the port's current name"
 			}
 			h.add("Port %d of Service %s targets %s port %s, which no container has: %s",
 				port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
-		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (own != nil || isFromPartial(sources, port)):
+		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && isFromSpec():
 			// A headless Service resolves to the pods, so nothing translates the port.
 			remedy := "correct it in spec.service"
 			if own != nil && number == own.Port.Port {

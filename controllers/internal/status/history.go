@@ -56,8 +56,12 @@ func (h *History) Observe(app *v1alpha1.Application, results []*outcome.Result, 
 	case !exists:
 		return nil
 	}
+
+	// A new Deployment begins a new history.
 	found, existed := result.Found.(*appsv1.Deployment)
-	if existed = existed && found.UID == live.UID; !existed || h.deployment != "" && h.deployment != live.UID {
+	existed = existed && found.UID == live.UID
+	wasReplaced := h.deployment != "" && h.deployment != live.UID
+	if !existed || wasReplaced {
 		h.revisions = nil
 	}
 	h.deployment = live.UID
@@ -77,7 +81,8 @@ func (h *History) Observe(app *v1alpha1.Application, results []*outcome.Result, 
 func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deployment, now time.Time) {
 	number, _ := strconv.ParseInt(deployment.Annotations[revisionAnnotation], 10, 64)
 	isForeign := func(r v1alpha1.Revision) bool {
-		return r.Time.Before(&deployment.CreationTimestamp) || number > 0 && r.Number > number
+		isUndone := number > 0 && r.Number > number
+		return isUndone || r.Time.Before(&deployment.CreationTimestamp)
 	}
 	if slices.ContainsFunc(h.revisions, isForeign) {
 		h.revisions = slices.DeleteFunc(slices.Clone(h.revisions), isForeign)
@@ -89,13 +94,17 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 	}
 	at := current.CompletedAt
 	// After a return to an earlier template without surge pods, the Deployment still has the time of the previous rollout.
-	if n := len(h.revisions); at.IsZero() || n > 0 && !at.After(h.revisions[n-1].Time.Time) {
+	n := len(h.revisions)
+	isOfPreviousRollout := n > 0 && !at.After(h.revisions[n-1].Time.Time)
+	if at.IsZero() || isOfPreviousRollout {
 		at = now
 	}
 	if created := deployment.CreationTimestamp.Time; at.Before(created) { // the clocks of the control plane may differ
 		at = created
 	}
-	h.revisions = append(slices.Clone(h.revisions[max(len(h.revisions)-maxRevisions+1, 0):]), v1alpha1.Revision{
+
+	kept := h.revisions[max(n-maxRevisions+1, 0):]
+	h.revisions = append(slices.Clone(kept), v1alpha1.Revision{
 		Number:     number,
 		Generation: h.applied,
 		Image:      printable.Line(mainImage(app, deployment), maxImage),
@@ -109,9 +118,11 @@ func (h *History) Markable(deployment *appsv1.Deployment, now time.Time) int64 {
 	if deployment == nil || len(h.revisions) == 0 {
 		return 0
 	}
-	last, status := h.revisions[len(h.revisions)-1], &deployment.Status
-	if last.Crashed || strconv.FormatInt(last.Number, 10) != deployment.Annotations[revisionAnnotation] ||
-		status.Replicas > status.UpdatedReplicas || now.Sub(last.Time.Time) > crashWindow {
+	last := h.revisions[len(h.revisions)-1]
+	isCurrent := strconv.FormatInt(last.Number, 10) == deployment.Annotations[revisionAnnotation]
+	isRecent := now.Sub(last.Time.Time) <= crashWindow
+	hasOldPods := deployment.Status.Replicas > deployment.Status.UpdatedReplicas
+	if last.Crashed || !isCurrent || !isRecent || hasOldPods {
 		return 0
 	}
 	return last.Number
@@ -131,9 +142,10 @@ func (h *History) clearMark(stored *v1alpha1.ApplicationStatus, now time.Time) {
 	if len(h.revisions) == 0 || stored.DeploymentStatus == nil || stored.DeploymentStatus.AvailableReplicas == 0 {
 		return
 	}
-	last, ready := h.revisions[len(h.revisions)-1], meta.FindStatusCondition(stored.Conditions, v1alpha1.ConditionReady)
-	if last.Crashed && ready != nil && ready.Status == metav1.ConditionTrue &&
-		now.Sub(ready.LastTransitionTime.Time) >= crashWindow && now.Sub(last.Time.Time) >= crashWindow {
+	last := h.revisions[len(h.revisions)-1]
+	ready := meta.FindStatusCondition(stored.Conditions, v1alpha1.ConditionReady)
+	hasStayedReady := ready != nil && ready.Status == metav1.ConditionTrue && now.Sub(ready.LastTransitionTime.Time) >= crashWindow
+	if last.Crashed && hasStayedReady && now.Sub(last.Time.Time) >= crashWindow {
 		h.setMark(false)
 	}
 }
@@ -149,5 +161,6 @@ func mainImage(app *v1alpha1.Application, deployment *appsv1.Deployment) string 
 	if len(containers) == 0 {
 		return ""
 	}
-	return containers[max(slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() }), 0)].Image
+	index := slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() })
+	return containers[max(index, 0)].Image
 }

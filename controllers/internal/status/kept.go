@@ -33,10 +33,11 @@ func keptMessage(result *outcome.Result) string {
 	if policy != corev1.IPFamilyPolicySingleStack && isUnowned(inSpec("ipFamilyPolicy")) {
 		kept = append(kept, fmt.Sprintf(".spec.ipFamilyPolicy %s, which spec.service can change", policy))
 	}
-	if !ptr.Deref(service.Spec.AllocateLoadBalancerNodePorts, true) && slices.ContainsFunc(service.Spec.Ports, func(port corev1.ServicePort) bool {
+	hasUnownedNodePort := func(port corev1.ServicePort) bool {
 		key := fieldpath.KeyByFields("port", int64(port.Port), "protocol", string(port.Protocol))
 		return port.NodePort != 0 && isUnowned(inSpec("ports", key, "nodePort"))
-	}) {
+	}
+	if !ptr.Deref(service.Spec.AllocateLoadBalancerNodePorts, true) && slices.ContainsFunc(service.Spec.Ports, hasUnownedNodePort) {
 		kept = append(kept, "node ports, although allocateLoadBalancerNodePorts is false: remove each nodePort with kubectl edit")
 	}
 	if len(kept) == 0 {

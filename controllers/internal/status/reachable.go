@@ -29,6 +29,8 @@ func reachableState(pods, ports *outcome.Result) state {
 	case deployment == nil:
 		return is(v1alpha1.ReasonDeploymentMissing, "reaches no pods, because this Application has no Deployment: the condition Synced says why")
 	}
+
+	// During a rollout, the Service has to reach the pods that are available, which may be only the old ones.
 	if reason, message := missedBy(service, &deployment.Spec.Template); reason != "" {
 		if pods.OldPods == nil && ports.Bridged {
 			return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,

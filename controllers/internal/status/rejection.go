@@ -21,7 +21,8 @@ import (
 
 // rejectionMessage explains why a request for an object failed.
 func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
-	named, tooLarge := fieldNames(sources, result), (*managedfields.TooLargeError)(nil)
+	named := fieldNames(sources, result)
+	tooLarge := (*managedfields.TooLargeError)(nil)
 	switch failure := outcome.Classify(result.Err); {
 	case unavailableKind(result) != "":
 		return unavailableKind(result)
@@ -99,6 +100,7 @@ func fieldNames(sources *desired.Sources, result *outcome.Result) func(rejected 
 			source, exists := sources.Of(result.Kind, path[:n])
 			switch name := strings.TrimPrefix(source.Path.String(), "."); {
 			case !exists || !source.Held:
+				// The spec does not set this field, so try its parent.
 			case !source.Copied:
 				return name
 			default:

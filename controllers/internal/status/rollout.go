@@ -74,7 +74,8 @@ const maxReason = 1024
 
 func progress(deployment *appsv1.Deployment) state {
 	r := podhealth.RolloutOf(deployment)
-	s, text := state{status: falseStatus, reason: r.Reason}, r.Step
+	s := state{status: falseStatus, reason: r.Reason}
+	text := r.Step
 	switch {
 	case r.Reason == v1alpha1.ReasonRolledOut:
 		s.status = trueStatus
@@ -103,6 +104,7 @@ func pausedBy(deployment *appsv1.Deployment) string {
 	for _, entry := range managed {
 		switch {
 		case !entry.Fields.Has(fieldpath.MakePathOrDie("spec", "paused")):
+			// This manager has no part in the pause.
 		case entry.Manager == record.Operator:
 			by = append(by, "spec.deployment.spec.paused")
 		default:

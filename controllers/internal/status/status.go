@@ -27,6 +27,8 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		ObservedGeneration: app.Generation,
 		Selector:           desired.FormatSelector(app.Selector()),
 	}
+
+	// Copy the conflicts and the statuses of the children.
 	work := observeRollout(nil)
 	for _, child := range children {
 		if child.Former {
@@ -44,11 +46,14 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		case child.ReadFailed && child.Kind == desired.DeploymentKind.Kind:
 			status.DeploymentStatus, work = app.Status.DeploymentStatus.DeepCopy(), unknownRollout()
 		case child.ReadFailed && child.Kind == desired.ServiceKind.Kind:
-			status.ServiceStatus, status.Address = app.Status.ServiceStatus.DeepCopy(), app.Status.Address
+			status.ServiceStatus = app.Status.ServiceStatus.DeepCopy()
+			status.Address = app.Status.Address
 		}
 	}
 
-	sync, optional := withThrottling(throttling, syncedState(app, children...)), observeOptional(app, children)
+	// Synced describes the applies. Ready, the phase and the message also depend on the rollout.
+	sync := withThrottling(throttling, syncedState(app, children...))
+	optional := observeOptional(app, children)
 	status.Address = cmp.Or(optional.address, status.Address)
 	if !work.progress.isTrue() { // the hint may explain why the rollout is stuck
 		work.progress.message = sentences(work.progress.message, sync.hint)
@@ -63,6 +68,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	}
 	status.Message = printable.Line(ready.message, maxMessage)
 
+	// Stalled is present only while it is true, and Reachable only with a Service.
 	status.Conditions = []metav1.Condition{
 		conditionOf(app, v1alpha1.ConditionReady, ready, now),
 		conditionOf(app, v1alpha1.ConditionSynced, sync, now),
@@ -93,7 +99,8 @@ func addConflicts(status *v1alpha1.ApplicationStatus, kind, name string, conflic
 	}
 	for _, c := range firstOf(conflicts, maxConflicts-len(status.Conflicts)) {
 		reported := statusConflict(kind, name, c)
-		if remaining -= len(reported.Field); remaining < 0 {
+		remaining -= len(reported.Field)
+		if remaining < 0 {
 			return
 		}
 		status.Conflicts = append(status.Conflicts, reported)
@@ -185,6 +192,8 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 			paused = "spec.paused is true, so a later change is not applied"
 		}
 	}
+
+	// The most severe result decides the status and the reason.
 	severity := -1
 	var messages []string
 	for _, result := range results {
@@ -200,9 +209,12 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	}
 	if synced.status == trueStatus && slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Waiting }) {
 		// A child waits because of a field or port that another manager owns.
-		synced.status, synced.reason, synced.stalled = falseStatus, v1alpha1.ReasonFieldConflict, true
+		synced.status = falseStatus
+		synced.reason = v1alpha1.ReasonFieldConflict
+		synced.stalled = true
 	}
-	if synced.message = sentences(messages...); synced.message == "" {
+	synced.message = sentences(messages...)
+	if synced.message == "" {
 		synced.message = sentences(inSyncMessage(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
@@ -266,17 +278,20 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		return s
 	case outcome.Paused:
 		s.reason = v1alpha1.ReasonPaused
-		differs, remedy := "differs from the spec and is left as it is", "apply the spec"
+		differs := "differs from the spec and is left as it is"
+		remedy := "apply the spec"
 		switch {
 		case result.Live == nil:
 			differs = "does not exist and is not created"
 		case result.Intent == nil:
-			differs, remedy = "is no longer in the spec and is not deleted", "have it deleted"
+			differs = "is no longer in the spec and is not deleted"
+			remedy = "have it deleted"
 		}
 		s.message = sentences(fmt.Sprintf("%s %s, since spec.paused is true: set it to false to %s", result.Describe(), differs, remedy), conflicts)
 		return s
 	}
 
+	// The child is in sync. Name whatever still differs from the spec.
 	s = state{status: trueStatus}
 	var mutated, yielded, bridged string
 	if result.Bridged {

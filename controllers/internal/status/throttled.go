@@ -17,7 +17,10 @@ import (
 // recovered, so the condition does not flap.
 func withThrottling(throttling string, s state) state {
 	if throttling != "" {
-		s.status, s.reason, s.message, s.stalled = falseStatus, v1alpha1.ReasonThrottled, throttling, false
+		s.status = falseStatus
+		s.reason = v1alpha1.ReasonThrottled
+		s.message = throttling
+		s.stalled = false
 	}
 	return s
 }
@@ -66,8 +69,8 @@ func latestManagers(live ownership.Object) []string {
 	var latest metav1.Time
 	var names []string
 	for _, entry := range live.GetManagedFields() {
-		if entry.Subresource == "status" || entry.Time == nil ||
-			entry.Manager == v1alpha1.FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply {
+		isOperator := entry.Manager == v1alpha1.FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
+		if isOperator || entry.Subresource == "status" || entry.Time == nil {
 			continue
 		}
 		if latest.Before(entry.Time) {

@@ -118,7 +118,8 @@ func foreignPart(path fieldpath.Path, own *fieldpath.Set) fieldpath.Path {
 func listOwned(owners map[string][]string) string {
 	fields := slices.Sorted(maps.Keys(owners))
 	for i, field := range firstOf(fields, maxListedFields) {
-		if slices.Sort(owners[field]); len(owners[field]) > 0 {
+		slices.Sort(owners[field])
+		if len(owners[field]) > 0 {
 			fields[i] = fmt.Sprintf("%s of %s", field, strings.Join(slices.Compact(owners[field]), " and "))
 		}
 	}

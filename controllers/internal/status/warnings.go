@@ -13,7 +13,8 @@ import (
 
 // Warnings returns an admission warning for each conflicting field of a child.
 func Warnings(app *v1alpha1.Application, child *outcome.Result) (warnings []string) {
-	sources, fields := desired.SourcesOf(app), ownership.GroupByField(child.Conflicts)
+	sources := desired.SourcesOf(app)
+	fields := ownership.GroupByField(child.Conflicts)
 	for i, field := range fields {
 		if i == maxListedFields {
 			warnings = append(warnings, fmt.Sprintf("%d more fields of %s will not take effect", len(fields)-i, child.Describe()))
