@@ -41,7 +41,8 @@ func New(ctx context.Context, mgr manager.Manager) (*Access, error) {
 	c := &adapter{Client: mgr.GetClient(), scheme: scheme, cached: reader{mgr.GetClient(), f}}
 	if !f.isTyped {
 		// The manager's client would read unstructured objects from the API server, and wait for writes in a cache of the API's type.
-		if c.writes, err = watchWrites(ctx, mgr.GetCache(), f.object()); err != nil {
+		c.writes, err = watchWrites(ctx, mgr.GetCache(), f.object())
+		if err != nil {
 			return nil, err
 		}
 		c.cached = reader{c.writes, f}

@@ -103,7 +103,8 @@ func View(object runtime.Object) (*v1alpha1.Application, error) {
 			return nil, nil
 		}
 		var err error
-		if app, unread, err = decode.Unstructured(object); err != nil {
+		app, unread, err = decode.Unstructured(object)
+		if err != nil {
 			return nil, err
 		}
 	default:
