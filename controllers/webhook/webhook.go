@@ -72,7 +72,8 @@ type warner struct {
 // Handle implements admission.Handler. An admission.Validator would deny a request whose old or new object does not decode,
 // and with it the correction.
 func (w *warner) Handle(ctx context.Context, request admission.Request) admission.Response {
-	allowed, received := admission.Allowed(""), &stored.Application{}
+	allowed := admission.Allowed("")
+	received := &stored.Application{}
 	if request.Operation == admissionv1.Delete || utiljson.Unmarshal(request.Object.Raw, received) != nil {
 		return allowed
 	}
@@ -104,7 +105,8 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 		if err != nil {
 			log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot plan for the warnings", outcome.KeyChild, row.Kind.Kind, "error", err.Error())
 		}
-		if warnings = append(warnings, childWarnings...); child != nil {
+		warnings = append(warnings, childWarnings...)
+		if child != nil {
 			children = append(children, *child)
 		}
 	}
@@ -139,8 +141,10 @@ func (w *warner) plan(
 	switch err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, in.Live); {
 	case apierrors.IsNotFound(err):
 		in.Live = nil
-	case err != nil || oversized.IsStub(in.Live):
+	case err != nil:
 		return nil, nil, err
+	case oversized.IsStub(in.Live):
+		return nil, nil, nil
 	default:
 		if err := managedfields.CheckSize(in.Live); err != nil {
 			return admission.Warnings{status.TooLarge(result, err)}, &together.Child{Row: row, Child: reach.Child{ReadFailed: true}}, nil
@@ -155,6 +159,7 @@ func (w *warner) plan(
 	case planned.Apply == nil || in.Live == nil:
 		return nil, new(planned.Child()), nil
 	}
-	result.Live, result.Conflicts = planned.Apply.Live, planned.Apply.Conflicts
+	result.Live = planned.Apply.Live
+	result.Conflicts = planned.Apply.Conflicts
 	return status.Warnings(app, result), new(planned.Child()), nil
 }
