@@ -60,7 +60,7 @@ var needService = []string{
 	"protocol", "servicePortName", "appProtocol", "nodePort", "additionalPorts", "targetPortsByNumber", "serviceLabels", "serviceAnnotations",
 }
 
-var _ = DescribeTable("A downgrade to an operator that ignores newer fields restarts no pod and loses no value if it follows the upgrade page:",
+var _ = DescribeTable("A downgrade to an operator that ignores newer fields restarts no pod and loses no value if it follows the downgrade page:",
 	func(ctx SpecContext, target release) {
 		start(ctx, harness.Options{Controllers: true})
 		t := newTerminal(ctx, nil)
@@ -76,7 +76,7 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 			if slices.Contains(specFieldsOf(olderCRD), field) {
 				continue
 			}
-			Expect(values).To(HaveKey(field), "add each new field of the spec to newerFields, and to the command on the upgrade page")
+			Expect(values).To(HaveKey(field), "add each new field of the spec to newerFields, and to the command on the downgrade page")
 			spec := specFields{field: values[field]}
 			switch {
 			case slices.Contains(needService, field):
@@ -167,10 +167,10 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 	Entry("to 571a6ade", release("571a6ade")),
 )
 
-// documentedCommands returns the shell blocks of a section of the upgrade page.
+// documentedCommands returns the shell blocks of a section of the downgrade page.
 func documentedCommands(title string) (blocks []string) {
 	GinkgoHelper()
-	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "upgrade.md"))
+	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "downgrade.md"))
 	Expect(err).NotTo(HaveOccurred())
 	_, section, _ := strings.Cut(string(page), "\n## "+title+"\n")
 	section, _, _ = strings.Cut(section, "\n## ")
