@@ -145,7 +145,7 @@ func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set
 		short, row := sources.short(o.kind.Kind, path)
 		switch {
 		case row == nil, !short.Held:
-		// No short field sets this field.
+			// No short field sets this field.
 		case row.common, row.derived && defaults.Has(path):
 			// The partial object may override the fields that all children get, and the operator's defaults.
 		case problems.Full():

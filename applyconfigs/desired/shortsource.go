@@ -68,7 +68,7 @@ func (s *Sources) ownShort(kind string, path fieldpath.Path) (Source, *shortRow)
 	return source, row
 }
 
-// isRequiredInBasicField reports whether a field is required in its parent. The path is relative to the short field.
+// isRequiredInBasicField reports whether the spec must keep the field at path inside the short field name: the image, or a required part of a probe.
 func isRequiredInBasicField(name string, path fieldpath.Path) bool {
 	if !strings.HasSuffix(name, "Probe") || len(path) == 0 {
 		return name == "image"

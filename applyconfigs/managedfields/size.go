@@ -100,7 +100,7 @@ func countValues(key []byte) (count int) {
 		case c == '"':
 			quoted = !quoted
 		case quoted:
-		// The characters of a string begin no value.
+			// The characters of a string begin no value.
 		case c == '{' || c == '[' || c == ',':
 			count++
 		}

@@ -77,7 +77,7 @@ func (c *container) inspect(now time.Time) Finding {
 	exit := c.recentExit(now)
 	switch {
 	case c.hasCompleted():
-	// An init container has done its work.
+		// An init container has done its work.
 	case c.Ready && c.State.Running != nil:
 		// A ready container may be between two exits.
 		if exit != nil && !isLost(exit) && !isStartError(exit) {
