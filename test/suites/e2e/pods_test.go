@@ -7,6 +7,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -42,7 +43,9 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		pods, err := s.pods(ctx, "crash")
 		Expect(err).NotTo(HaveOccurred())
 		crashing := pods[0].DeepCopy()
-		crashing.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse}}
+		// These two times, which a kubelet always writes, show that the pod was ready before it crashed.
+		crashing.Status.StartTime = &metav1.Time{Time: time.Now().Add(-2 * time.Minute)}
+		crashing.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now()}}
 		crashing.Status.ContainerStatuses = []corev1.ContainerStatus{{
 			Name: "app", RestartCount: 4, State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}},
 			LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 3, Reason: "Error"}},
