@@ -29,7 +29,9 @@ func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error)
 		byObject[child.Metadata()] = foreignObjects()
 	}
 	others, err := cluster.New(mgr.GetConfig(), func(o *cluster.Options) {
-		o.Scheme, o.HTTPClient, o.Logger = mgr.GetScheme(), mgr.GetHTTPClient(), mgr.GetLogger()
+		o.Scheme = mgr.GetScheme()
+		o.HTTPClient = mgr.GetHTTPClient()
+		o.Logger = mgr.GetLogger()
 		o.Cache = cache.Options{Mapper: mgr.GetRESTMapper(), ByObject: byObject, DefaultNamespaces: NamespaceCaches(namespaces)}
 	})
 	if err != nil {

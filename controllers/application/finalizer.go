@@ -98,7 +98,8 @@ func (r *Reconciler) applyFinalizer(ctx context.Context, app *v1alpha1.Applicati
 		return nil, fmt.Errorf("applying the finalizer of the Application: %w", r.Reporter.ExplainRejection(app, err))
 	}
 	if result.Action == ssa.Configured {
-		app.ResourceVersion, app.Finalizers = result.Object.GetResourceVersion(), result.Object.GetFinalizers()
+		app.ResourceVersion = result.Object.GetResourceVersion()
+		app.Finalizers = result.Object.GetFinalizers()
 		log.FromContext(ctx).Info("Applied", outcome.KeyChild, v1alpha1.Kind, outcome.KeyOutcome, outcome.Configured, "finalizer", needed)
 	}
 	return result.Conflicts, nil
@@ -151,7 +152,7 @@ func (r *Reconciler) finalize(ctx, writeCtx context.Context, app *v1alpha1.Appli
 		return nil
 	}
 
-	// Another finalizer keeps the Application, so its status says what remains.
+	// Another finalizer keeps the Application, so its status lists the remaining children.
 	children, err := r.Children.Remaining(ctx, app)
 	if err != nil {
 		return err

@@ -112,7 +112,8 @@ func (s *Set) recoverMutations(c *child, difference ownership.Difference, curren
 	case recorded && digest != digestOfMutations(inPodTemplate(current)):
 		// The pod template differs in another way than the status has recorded, so the mutations stay unknown.
 	case reportedSync(s.app).Status == metav1.ConditionTrue && difference.OfValuesAlone():
-		c.mem.mutations, c.mem.mutatedSpec = current, s.want.unscaled.short()
+		c.mem.mutations = current
+		c.mem.mutatedSpec = s.want.unscaled.short()
 	case recorded:
 		c.mem.mutations = inPodTemplate(current)
 		c.mem.mutatedSpec = spec

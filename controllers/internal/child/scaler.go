@@ -84,7 +84,8 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 			s.suspectIfUnanswered(c, err)
 			return true, err
 		}
-		c.mem.pinned, c.mem.pinnedTo = s.Clock.Now(), replicas
+		c.mem.pinned = s.Clock.Now()
+		c.mem.pinnedTo = replicas
 	}
 
 	// Wait until its controller can no longer write an earlier count.

@@ -39,7 +39,8 @@ func Brief(err error) error {
 		details.Causes = slices.Clone(causes[:kept])
 		for i := range details.Causes {
 			cause := &details.Causes[i]
-			cause.Field, cause.Message = brief(cause.Field), brief(cause.Message)
+			cause.Field = brief(cause.Field)
+			cause.Message = brief(cause.Message)
 		}
 		if kept < len(causes) {
 			details.Causes = append(details.Causes, metav1.StatusCause{Type: CauseTruncated})

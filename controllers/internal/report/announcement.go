@@ -69,7 +69,8 @@ func (m *Memory) lastAnnounced(app *v1alpha1.Application) *announcement {
 
 // announce records the new announcement, and returns the previous and the new one.
 func (m *Memory) announce(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) (was, is *announcement) {
-	was, is = m.lastAnnounced(app), newAnnouncement(reported)
+	was = m.lastAnnounced(app)
+	is = newAnnouncement(reported)
 	if is.ready == v1alpha1.ReasonProgressing {
 		is.rolledOut = was.rolledOut // a scale-up or a pod restart is not a new rollout
 	}

@@ -130,7 +130,8 @@ func fieldsOf(app *v1alpha1.Application, kind string, fields []string) *corev1.O
 		FieldPath:  printable.Line(strings.Join(fields, ";"), maxNote),
 	}
 	if row := desired.RowOf(kind); row != nil {
-		reference.APIVersion, reference.Name = row.Kind.GroupVersion().String(), row.Name(app)
+		reference.APIVersion = row.Kind.GroupVersion().String()
+		reference.Name = row.Name(app)
 	}
 	return reference
 }

@@ -31,7 +31,8 @@ func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error 
 		note = oldDefinitionMessage(app, outcome.ServerMessage(err))
 	case isDroppedVersion(err):
 		cause = "the CustomResourceDefinition has to be updated: it no longer has a version that managedFields refer to"
-		reason, note = v1alpha1.ReasonVersionDropped, droppedVersionMessage(app, outcome.ServerMessage(err))
+		reason = v1alpha1.ReasonVersionDropped
+		note = droppedVersionMessage(app, outcome.ServerMessage(err))
 	default:
 		return err
 	}

@@ -31,7 +31,8 @@ func reportedDeployment(status *appsv1.DeploymentStatus) *appsv1.DeploymentStatu
 	reported.Conditions = firstOf(reported.Conditions, maxReported)
 	for i := range reported.Conditions {
 		c := &reported.Conditions[i]
-		c.Reason, c.Message = printable.Line(c.Reason, maxReportedName), printable.Line(c.Message, maxReportedText)
+		c.Reason = printable.Line(c.Reason, maxReportedName)
+		c.Message = printable.Line(c.Message, maxReportedText)
 	}
 	return reported
 }

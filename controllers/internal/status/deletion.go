@@ -18,7 +18,8 @@ func OfDeletion(app *v1alpha1.Application, children []ownership.Object, now time
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
 	terminating := state{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
-	status.Conditions, status.Message = conditionsWithoutSync(app, terminating, now), printable.Line(terminating.message, maxMessage)
+	status.Conditions = conditionsWithoutSync(app, terminating, now)
+	status.Message = printable.Line(terminating.message, maxMessage)
 	status.ObservedGeneration = app.Generation
 	if status.Phase == "" {
 		status.Phase = v1alpha1.PhasePending

@@ -17,9 +17,12 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	sync := state{status: falseStatus}
 	switch failed.Outcome {
 	case outcome.Conflict:
-		sync.reason, sync.stalled, sync.message = v1alpha1.ReasonFieldConflict, true, finalizerMessage(app, failed.Conflicts)
+		sync.reason = v1alpha1.ReasonFieldConflict
+		sync.stalled = true
+		sync.message = finalizerMessage(app, failed.Conflicts)
 	case outcome.Rejected:
-		sync.reason, sync.message = outcome.Classify(failed.Err).Reason(), consequenceOf(app, failed)+rejectionMessage(desired.SourcesOf(app), failed)
+		sync.reason = outcome.Classify(failed.Err).Reason()
+		sync.message = consequenceOf(app, failed) + rejectionMessage(desired.SourcesOf(app), failed)
 	default:
 		return v1alpha1.ApplicationStatus{}, false
 	}
@@ -30,7 +33,8 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	left := countFields(status.Conflicts)
 	status.ConflictCount = max(left, status.ConflictCount-(reported-left))
 	addConflicts(&status, v1alpha1.Kind, app.Name, failed.Conflicts)
-	status.Conditions, status.Message = conditionsWithoutSync(app, sync, now), printable.Line(sync.message, maxMessage)
+	status.Conditions = conditionsWithoutSync(app, sync, now)
+	status.Message = printable.Line(sync.message, maxMessage)
 	if stalled, ok := stalledState(sync, rollout{}); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}

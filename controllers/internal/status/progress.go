@@ -24,7 +24,8 @@ func DiffersOnlyInProgress(a, b *v1alpha1.ApplicationStatus) bool {
 }
 
 func withoutProgress(s v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
-	s.DeploymentStatus, s.Message = nil, podhealth.WithoutSteps(s.Message)
+	s.DeploymentStatus = nil
+	s.Message = podhealth.WithoutSteps(s.Message)
 	s.Conditions = slices.DeleteFunc(slices.Clone(s.Conditions), func(c metav1.Condition) bool {
 		return !slices.Contains(v1alpha1.OwnConditions, c.Type)
 	})
@@ -56,6 +57,7 @@ func IsOnlyProgress(before, after *appsv1.Deployment) bool {
 // withoutStatusWrites returns metadata without the parts that every write of the status changes.
 func withoutStatusWrites(m metav1.ObjectMeta) *metav1.ObjectMeta {
 	entries := append([]metav1.ManagedFieldsEntry{}, m.ManagedFields...)
-	m.ResourceVersion, m.ManagedFields = "", slices.DeleteFunc(entries, func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" })
+	m.ResourceVersion = ""
+	m.ManagedFields = slices.DeleteFunc(entries, func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" })
 	return &m
 }

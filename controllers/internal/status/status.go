@@ -37,14 +37,17 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		addConflicts(&status, child.Kind, child.Name, child.Conflicts)
 		switch live := child.Live.(type) {
 		case *appsv1.Deployment:
-			status.DeploymentStatus, work = reportedDeployment(&live.Status), observeRollout(live)
+			status.DeploymentStatus = reportedDeployment(&live.Status)
+			work = observeRollout(live)
 		case *corev1.Service:
-			status.ServiceStatus, status.Address = reportedService(&live.Status), addressOf(live)
+			status.ServiceStatus = reportedService(&live.Status)
+			status.Address = addressOf(live)
 		}
 		// A child that cannot be read keeps its last known status.
 		switch {
 		case child.ReadFailed && child.Kind == desired.DeploymentKind.Kind:
-			status.DeploymentStatus, work = app.Status.DeploymentStatus.DeepCopy(), unknownRollout()
+			status.DeploymentStatus = app.Status.DeploymentStatus.DeepCopy()
+			work = unknownRollout()
 		case child.ReadFailed && child.Kind == desired.ServiceKind.Kind:
 			status.ServiceStatus = app.Status.ServiceStatus.DeepCopy()
 			status.Address = app.Status.Address
@@ -298,10 +301,12 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		bridged = result.Describe() + " keeps reaching the old pods, and follows the spec as the rollout proceeds"
 	}
 	if len(mutations(result.Mutated)) > 0 {
-		s.reason, mutated = v1alpha1.ReasonFieldsMutated, mutatedMessage(result)
+		s.reason = v1alpha1.ReasonFieldsMutated
+		mutated = mutatedMessage(result)
 	}
 	if result.Yielded() {
-		s.reason, yielded = v1alpha1.ReasonFieldsYielded, yieldMessage(sources, result)
+		s.reason = v1alpha1.ReasonFieldsYielded
+		yielded = yieldMessage(sources, result)
 		s.stalled = len(abandoned(result)) > 0
 	}
 	s.message = sentences(mutated, yielded, bridged, unmanagedMessage(result), keptMessage(result))

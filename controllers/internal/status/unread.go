@@ -15,6 +15,8 @@ func OfUnread(app *v1alpha1.Application, cause string, now time.Time) v1alpha1.A
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
 	status.Conditions = append(conditionsWithoutSync(app, sync, now), conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
-	status.Phase, status.ObservedGeneration, status.Message = v1alpha1.PhaseFailed, app.Generation, printable.Line(sync.message, maxMessage)
+	status.Phase = v1alpha1.PhaseFailed
+	status.ObservedGeneration = app.Generation
+	status.Message = printable.Line(sync.message, maxMessage)
 	return status
 }
