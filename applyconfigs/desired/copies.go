@@ -141,13 +141,15 @@ func shortSpelling(app *v1alpha1.Application, child *Child, long string) string 
 func dropNullQuantities(spec *v1alpha1.ApplicationSpec) {
 	for i := range spec.InitContainers {
 		if resources := spec.InitContainers[i].Resources; resources != nil {
-			resources.Limits, resources.Requests = withoutNulls(resources.Limits), withoutNulls(resources.Requests)
+			resources.Limits = withoutNulls(resources.Limits)
+			resources.Requests = withoutNulls(resources.Requests)
 		}
 	}
 	for i := range spec.Volumes {
 		if ephemeral := spec.Volumes[i].Ephemeral; ephemeral != nil && ephemeral.VolumeClaimTemplate != nil {
 			resources := &ephemeral.VolumeClaimTemplate.Spec.Resources
-			resources.Limits, resources.Requests = withoutNulls(resources.Limits), withoutNulls(resources.Requests)
+			resources.Limits = withoutNulls(resources.Limits)
+			resources.Requests = withoutNulls(resources.Requests)
 		}
 	}
 }

@@ -126,6 +126,7 @@ func currentEntries(live *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference)
 // isSameParent compares two parent references. A missing namespace equals the route's own, which a controller may fill in.
 func isSameParent(a, b gatewayv1.ParentReference, namespace string) bool {
 	own := new(gatewayv1.Namespace(namespace))
-	a.Namespace, b.Namespace = cmp.Or(a.Namespace, own), cmp.Or(b.Namespace, own)
+	a.Namespace = cmp.Or(a.Namespace, own)
+	b.Namespace = cmp.Or(b.Namespace, own)
 	return equality.Semantic.DeepEqual(a, b)
 }

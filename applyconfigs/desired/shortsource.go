@@ -70,8 +70,11 @@ func (s *Sources) ownShort(kind string, path fieldpath.Path) (Source, *shortRow)
 
 // isRequiredInBasicField reports whether the spec must keep the field at path inside the short field name: the image, or a required part of a probe.
 func isRequiredInBasicField(name string, path fieldpath.Path) bool {
+	if name == "image" {
+		return true
+	}
 	if !strings.HasSuffix(name, "Probe") || len(path) == 0 {
-		return name == "image"
+		return false
 	}
 	last := path[len(path)-1]
 	return last.FieldName != nil && slices.Contains(requiredProbeFields, *last.FieldName)

@@ -86,11 +86,14 @@ func (c *container) explainExit(f *Finding, exit *corev1.ContainerStateTerminate
 	}
 	switch {
 	case c.hasExitedOnce() && c.State.Running != nil:
-		f.rank, f.Summary = exitedOnce, c.summary("has exited once with exit code %d, and runs again (RecentRestarts). %s", exit.ExitCode, advice)
+		f.rank = exitedOnce
+		f.Summary = c.summary("has exited once with exit code %d, and runs again (RecentRestarts). %s", exit.ExitCode, advice)
 	case c.hasExitedOnce():
-		f.rank, f.Summary = exitedOnce, c.summary("has exited once with exit code %d, which may begin a crash loop (CrashLoopBackOff). %s", exit.ExitCode, advice)
+		f.rank = exitedOnce
+		f.Summary = c.summary("has exited once with exit code %d, which may begin a crash loop (CrashLoopBackOff). %s", exit.ExitCode, advice)
 	default:
-		f.rank, f.Summary = crashes, c.summary("keeps exiting with exit code %d (CrashLoopBackOff). %s", exit.ExitCode, advice)
+		f.rank = crashes
+		f.Summary = c.summary("keeps exiting with exit code %d (CrashLoopBackOff). %s", exit.ExitCode, advice)
 	}
 }
 

@@ -64,14 +64,17 @@ func (r SetResult) Condition(conditionType string, current []metav1.Condition) *
 	findings := r.findings()
 	switch {
 	case len(findings) > 0 && findings[0].reason != reasonYielded:
-		status, reason, message = metav1.ConditionFalse, findings[0].reason, summarize(findings)
+		status = metav1.ConditionFalse
+		reason = findings[0].reason
+		message = summarize(findings)
 	case stale >= 0 && last != nil:
 		return repeat(last)
 	case stale >= 0:
 		status, reason = metav1.ConditionUnknown, reasonNotApplied
 		message = r.failures[stale].identity.String() + ": the controller's copy of the object is out of date"
 	case len(findings) > 0:
-		reason, message = reasonYielded, summarize(findings)+r.describePostponed()
+		reason = reasonYielded
+		message = summarize(findings) + r.describePostponed()
 	case !r.called && len(r.Children) == 0:
 		status = metav1.ConditionUnknown
 		reason = reasonNotApplied
