@@ -79,7 +79,8 @@ func (e *editor) build() error {
 	if err != nil {
 		return fmt.Errorf("with the revision's values, %w", err)
 	}
-	e.child, e.built = child, templateOf(child.Intent.Object().Object)
+	e.child = child
+	e.built = templateOf(child.Intent.Object().Object)
 	return nil
 }
 

@@ -82,7 +82,8 @@ func rolesOf(app *v1alpha1.Application, built []containerPort) []*role {
 	for i, port := range built {
 		roles[i] = &role{containerPort: port, position: i, entry: -1}
 		if n := slices.IndexFunc(short, func(p v1alpha1.Port) bool { return int64(p.Port) == port.number && p.Protocol == port.protocol }); n >= 0 {
-			roles[i].short, roles[i].entry = &short[n], n-len(short)+len(app.Spec.AdditionalPorts)
+			roles[i].short = &short[n]
+			roles[i].entry = n - len(short) + len(app.Spec.AdditionalPorts)
 		}
 	}
 	return roles

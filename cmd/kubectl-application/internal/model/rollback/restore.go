@@ -53,7 +53,9 @@ func (p *Plan) compute(readSchema schemaReader) error {
 	if err := e.express(main); err != nil {
 		return err
 	}
-	p.edited, p.after, p.Steps = e.edited, e.child, e.steps()
+	p.edited = e.edited
+	p.after = e.child
+	p.Steps = e.steps()
 	p.Warnings = append(p.Warnings, e.warnings...)
 	p.findClaims()
 	if len(p.Steps) == 0 {

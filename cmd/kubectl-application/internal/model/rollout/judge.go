@@ -110,7 +110,8 @@ func fail(message string, next ...string) Verdict {
 
 // TimedOut turns a pending verdict into a failure.
 func (v Verdict) TimedOut(timeout time.Duration) Verdict {
-	v.Outcome, v.Message = Failed, fmt.Sprintf("timed out after %s: %s", timeout, v.Message)
+	v.Outcome = Failed
+	v.Message = fmt.Sprintf("timed out after %s: %s", timeout, v.Message)
 	return v
 }
 

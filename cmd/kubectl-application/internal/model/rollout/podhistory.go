@@ -131,7 +131,10 @@ func (h *podHistory) record(pod *corev1.Pod, now time.Time) {
 		}
 	}
 	h.wasReady = h.wasReady || isReady || !podhealth.UnreadySince(pod).IsZero()
-	h.readAt, h.isReady, h.changedAt, h.restarts = now, isReady, changedAt, restartsOf(pod)
+	h.readAt = now
+	h.isReady = isReady
+	h.changedAt = changedAt
+	h.restarts = restartsOf(pod)
 }
 
 func restartsOf(pod *corev1.Pod) (restarts int32) {

@@ -77,7 +77,8 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	active := activeOf(pods)
 	if !o.podsUnknown {
 		isFirstRead := t.histories == nil
-		t.restarts, t.histories = t.restarts.next(s.Pods, now), t.histories.next(s.Pods, now)
+		t.restarts = t.restarts.next(s.Pods, now)
+		t.histories = t.histories.next(s.Pods, now)
 		t.countEvictions(pods, isFirstRead, now)
 		o.restart = t.restarts.recent(pods, now)
 	}
