@@ -208,6 +208,45 @@ func testKubectlWithAnotherManager(t *testing.T, c *predictionCluster) {
 	g.Expect(r.stdout).To(Equal(`{"b":"x"} sales`))
 }
 
+func testKubectlWithEditedFields(t *testing.T, c *predictionCluster) {
+	const deployment = `---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s}, spec: {selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: 'shop:1', %s}]}}}}`
+	const (
+		limits    = "resources: {limits: {cpu: 300m, memory: 1Gi}}"
+		setMemory = "set resources --limits=memory=2Gi"
+		setSurge  = `patch --patch='{"spec":{"strategy":{"rollingUpdate":{"maxSurge":"77%"}}}}'`
+	)
+	for name, test := range map[string]struct {
+		create, dropped, edit, manager, value string
+		isDeleted                             bool
+	}{
+		"one-of-two-limits": {"apply", limits, setMemory, "ci", `"300m"`, true},
+		"the-only-limit":    {"apply", "resources: {limits: {memory: 1Gi}}", setMemory, "ci", `"2Gi"`, false},
+		"a-variable":        {"apply", "env: [{name: MODE, value: a}]", "set env --env=MODE=b", "ci", `"MODE"`, true},
+		"a-default":         {"apply", "", setSurge, "ci", `"77%"`, false},
+		"save-config":       {"create --save-config", limits, setSurge, "kubectl", `"300m"`, true},
+		"plain-create":      {"create", limits, setSurge, "kubectl", `"300m"`, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			kubectl := func(arguments, input string) string {
+				r := c.run(t.Context(), "kubectl "+arguments, input)
+				g.Expect(r.code).To(BeZero(), "%+v", r)
+				return r.stdout
+			}
+			kubectl(test.create+" -f -", fmt.Sprintf(deployment, name, test.dropped))
+			kubectl(test.edit+" deployment/"+name, "")
+
+			next := fmt.Sprintf(deployment, name, "")
+			forecast := kubectl("application conflicts -f - --field-manager="+test.manager, next)
+			spec := kubectl("apply --server-side -f - --output=jsonpath='{.spec}' --field-manager="+test.manager, next)
+			g.Expect(strings.Contains(spec, test.value)).To(Equal(!test.isDeleted), "%s", spec)
+			g.Expect(strings.Contains(forecast, "would delete")).To(Equal(test.isDeleted), "%s", forecast)
+		})
+	}
+}
+
 func testUncomparedManifests(t *testing.T, c *predictionCluster) {
 	g, ctx := NewWithT(t), t.Context()
 	// An APIService whose Service does not exist is down.

@@ -132,6 +132,7 @@ func TestPredictions(t *testing.T) {
 		}
 	})
 	t.Run("kubectl deletes client-side fields under any manager", func(t *testing.T) { testKubectlWithAnotherManager(t, c) })
+	t.Run("the warning about kubectl matches the apply after another manager's edit", func(t *testing.T) { testKubectlWithEditedFields(t, c) })
 	t.Run("manifests that cannot be compared", func(t *testing.T) { testUncomparedManifests(t, c) })
 }
 

@@ -230,9 +230,9 @@ func (a adviser) forReset(f *toolapply.Finding) []option {
 // forNote offers a command only for fields that people have added. The fields of controllers, the data of Secrets and
 // the replica count are rarely obsolete, and costly to lose.
 func (a adviser) forNote(f *toolapply.Finding) []option {
-	if a.wouldKubectlDelete(f) {
-		return []option{keepLive(SetLiveValue, "Warning: "+a.Method.KubectlCommand()+" would delete the field, because kubectl takes over "+
-			"the fields of a client-side apply. To keep the field, put it into the manifest, or use kubectl patch instead")}
+	if f.IsDeletedByKubectl {
+		return []option{keepLive(SetLiveValue, "Warning: "+a.Method.KubectlCommand()+" would delete the field or a part of it, because "+
+			"kubectl takes over the fields of a client-side apply. To keep the field, put it into the manifest, or use kubectl patch instead")}
 	}
 	isReplicas := f.Path.Equals(toolapply.ReplicasPath)
 	stays := keepLive("", "Owned by "+ownersOf(f)+" and not in the manifest, so the apply leaves it alone")
@@ -251,15 +251,6 @@ func (a adviser) forNote(f *toolapply.Finding) []option {
 		return []option{stays}
 	}
 	return []option{stays, a.needsServerSide(a.take(f, "Only if the field is obsolete, transfer it to %q. Warning: its next apply then deletes the field"))}
-}
-
-// wouldKubectlDelete reports whether a field is lost if the manager, which is no known tool, applies through kubectl.
-func (a adviser) wouldKubectlDelete(f *toolapply.Finding) bool {
-	if a.Method.ClientSide || a.Method.IsKnown() {
-		return false
-	}
-	isKept := slices.ContainsFunc(f.Owners, func(e managedfields.Entry) bool { return !tools.IsClientSide(e) })
-	return len(f.Owners) > 0 && !isKept
 }
 
 func keepLive(edit ManifestEdit, description string) option {

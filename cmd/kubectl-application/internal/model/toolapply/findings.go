@@ -229,11 +229,31 @@ func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.Absorbs(owner)
 	})
 	for _, part := range parts {
-		p.add(p.finding(NotInManifest, part, p.othersWithin(part)))
+		finding := p.finding(NotInManifest, part, p.othersWithin(part))
+		finding.IsDeletedByKubectl = p.wouldKubectlDelete(part, finding.Owners)
+		p.add(finding)
 	}
 	if p.Method.ClientSide && p.isScaledToZero() && ownership.ValueAt(p.stored.Object, ReplicasPath) == nil {
 		p.add(p.finding(NotInManifest, ReplicasPath, managedfields.Entries{{Manager: managedfields.ScaledToZero}}))
 	}
+}
+
+// wouldKubectlDelete reports whether a part that the manifest lacks has a value that only a client-side apply owns.
+// A Server-Side Apply through kubectl takes such values over under any manager name, and so deletes them.
+func (p *prediction) wouldKubectlDelete(part fieldpath.Path, owners managedfields.Entries) bool {
+	mayBeKubectl := p.Method.Tool == tools.Kubectl || !p.Method.IsKnown()
+	if p.Method.ClientSide || !mayBeKubectl {
+		return false
+	}
+	takenOver := owners.Filter(tools.IsClientSide).AllFields()
+	kept := owners.Filter(func(e managedfields.Entry) bool { return !tools.IsClientSide(e) }).AllFields()
+	return slices.ContainsFunc(managedfields.LeavesWithin(takenOver, part), func(path fieldpath.Path) bool {
+		isDefaultCount := isBuiltIn(p.Live) && path.Equals(ReplicasPath) && equal(ownership.ValueAt(p.Live.Object, path), int64(1))
+		if isDefaultCount || isDefault(p.Live, path) {
+			return false // the API server restores a default
+		}
+		return !managedfields.Holds(kept, path)
+	})
 }
 
 // partsOutsideManifest returns the parts of an object that the manifest lacks, and in which one of the owners has a

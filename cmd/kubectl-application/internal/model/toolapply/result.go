@@ -62,6 +62,8 @@ type Finding struct {
 	IsLostItem bool
 	// IsServiceAccount is set for a serviceAccountName that the API server restores from its alias serviceAccount.
 	IsServiceAccount bool
+	// IsDeletedByKubectl is set if the field, or a value inside it, is lost when the manager applies through kubectl.
+	IsDeletedByKubectl bool
 }
 
 // Forecast is the prediction for one object.
