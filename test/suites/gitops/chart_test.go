@@ -204,6 +204,44 @@ func repeatSkippedChanges(j *journey) {
 	j.Expect(j.deployment().Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Name", "ADDED")))
 }
 
+// rollBackAdoption adopts a client-side release with the given --server-side, and rolls back with the manual's flags.
+func rollBackAdoption(j *journey, serverSide string) {
+	j.isClientSide = true
+	j.installTeamChart()
+	values := j.adoptAsValues()
+	j.Expect(j.upgradeWith(loadExample(j.WithT), valuesOf(j.WithT, values, ""), func(upgrade *action.Upgrade) {
+		upgrade.TakeOwnership = true
+		upgrade.ServerSideApply = serverSide
+	})).To(Succeed())
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "image.tag=2")).To(Succeed())
+	j.expectImage("shop:2")
+	j.kubectl("scale", "deployment/web", "--replicas=4")
+	j.kubectl("annotate", "deployment/web", "team=sales")
+	expectRelease := func(image string) {
+		j.t.Helper()
+		live := j.deployment()
+		j.Expect(live.Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+		j.Expect(live.Annotations).To(HaveKeyWithValue("team", "sales"))
+		j.Expect(live.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", image)))
+	}
+
+	manual, err := os.ReadFile("../../../deploy/docs/adopt.md")
+	j.Expect(err).NotTo(HaveOccurred())
+	command := regexp.MustCompile(`(?m)^helm rollback .*`).FindString(string(manual))
+	rollback := action.NewRollback(j.release.config)
+	rollback.Version, rollback.ServerSideApply, rollback.WaitStrategy = 1, "auto", kube.HookOnlyStrategy
+	rollback.ForceConflicts = strings.Contains(command, "--force-conflicts")
+	if strings.Contains(command, "--server-side=true") {
+		rollback.ServerSideApply = "true"
+	}
+	j.Expect(rollback.Run(j.release.name)).To(Succeed())
+	j.Eventually(func() []string { return j.uids("appl") }).Should(BeEmpty())
+	expectRelease("shop:1")
+
+	j.Expect(j.upgradeWith(j.teamChart("", oldManifests), valuesOf(j.WithT, "", "image.tag=3"), func(*action.Upgrade) {})).To(Succeed())
+	expectRelease("shop:3")
+}
+
 func upgradeWithoutReadingApplications(j *journey) {
 	j.installTeamChart()
 	j.kubectl("create", "role", "ci", "--verb=*", "--resource="+adoptedKinds)

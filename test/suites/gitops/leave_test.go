@@ -152,6 +152,8 @@ func TestLeavingADeploymentTool(t *testing.T) {
 		liveWithAnAdoptedChart(j)
 	})
 	run("The changes that a client-side upgrade has skipped while taking ownership arrive after two more upgrades", repeatSkippedChanges)
+	run("The manual's rollback of a client-side release keeps the autoscaler's replica count", func(j *journey) { rollBackAdoption(j, "false") })
+	run("The manual's rollback works after the adoption has switched a release to server-side", func(j *journey) { rollBackAdoption(j, "true") })
 	run("An upgrade that switches to Server-Side Apply can take ownership and release at once", func(j *journey) {
 		j.isClientSide = true
 		j.installTeamChart()
