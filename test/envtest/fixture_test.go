@@ -56,6 +56,7 @@ func (c countingTransport) RoundTrip(request *http.Request) (*http.Response, err
 
 func newFixture(t *testing.T, k kind) *fixture {
 	t.Helper()
+	recordInputs()
 	f := &fixture{kind: k, t: t, name: "test-" + rand.String(8)}
 	counted := rest.CopyConfig(config)
 	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return countingTransport{next, &f.requests} })

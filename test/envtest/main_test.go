@@ -1,6 +1,7 @@
 package envtest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -83,6 +84,13 @@ func providedAssets() string {
 		return built
 	}
 	return built + "-download"
+}
+
+// recordInputs makes go test run the tests again after a change of the CRDs or of the control plane.
+// Its cache notices only the files and variables that a test reads, and not those that TestMain reads.
+func recordInputs() {
+	_, _ = os.ReadDir("testdata")
+	_, _ = os.ReadDir(cmp.Or(os.Getenv("KUBEBUILDER_ASSETS"), providedAssets()))
 }
 
 // runUntilInterrupted runs the tests. The test binary exits with their result.

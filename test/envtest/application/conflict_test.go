@@ -9,6 +9,7 @@
 package application
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -131,6 +132,7 @@ var (
 // newFixture creates an Application with two replicas of web:1, and waits until the operator has applied it.
 func newFixture(t *testing.T) *fixture {
 	t.Helper()
+	recordInputs()
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
 	check(t, admin.Create(t.Context(), namespace))
 	f := &fixture{t: t, namespace: namespace.Name, deployment: &appsv1.Deployment{}}
@@ -229,6 +231,13 @@ func providedAssets() string {
 		return built
 	}
 	return built + "-download"
+}
+
+// recordInputs makes go test run the tests again after a change of the CRD or of the control plane.
+// Its cache notices only the files and variables that a test reads, and not those that TestMain reads.
+func recordInputs() {
+	_, _ = os.ReadDir(checkout + "/deploy/crd")
+	_, _ = os.ReadDir(cmp.Or(os.Getenv("KUBEBUILDER_ASSETS"), providedAssets()))
 }
 
 // runUntilInterrupted runs the tests. The test binary exits with their result.
