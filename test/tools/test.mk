@@ -111,7 +111,7 @@ test-programs: $(ASSETS)
 .PHONY: test-example
 test-example: assets
 	@copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && trap 'exit 1' HUP INT TERM && \
-		cp -R $(EXAMPLE)/. "$$copy" && cd "$$copy" && echo "example: in $$copy" && \
+		cp -R $(EXAMPLE)/. "$$copy" && cd "$$copy" && echo "example: in $$copy; if you interrupt it, stop its etcd and kube-apiserver yourself" && \
 		$(GO) mod edit -replace='$(MODULE)=$(CURDIR)' && $(chosen-assets) $(call go-test,,./...)
 
 .PHONY: test-envtest

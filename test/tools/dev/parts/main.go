@@ -34,7 +34,8 @@ func main() {
 	}
 
 	// The parts need their output read while they stop their control planes, so a signal must not end this process.
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	// SIGPIPE follows Ctrl-C in a pipeline, such as `make test | tee log`.
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGPIPE)
 	code := r.run(ctx, strings.Fields(*first), targets)
 	stop()
 	os.Exit(code)
