@@ -43,6 +43,7 @@ func TestPages(t *testing.T) {
 	browser := open(t)
 	w := newWorld(t)
 	live := w.ui(t)
+	emptyList := w.ui(t, "--namespace=default")
 	for name, address := range map[string]string{"list": live, "live": live + "shop/web", "images": live + "shop/payments", "file": w.file(t)} {
 		for screen, s := range screens {
 			t.Run(name+"-"+screen, func(t *testing.T) {
@@ -66,7 +67,7 @@ func TestPages(t *testing.T) {
 	})
 	t.Run("an empty list says so, until an Application is created", func(t *testing.T) {
 		tab := newTab(t, browser)
-		do(t, tab, chromedp.Navigate(w.ui(t, "--namespace=default")),
+		do(t, tab, chromedp.Navigate(emptyList),
 			chromedp.WaitVisible(`//p[contains(., "No Applications")][contains(., "--all-namespaces")]`))
 		const first = "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: first}, spec: {image: web}}"
 		if err := w.ApplyYAML(t.Context(), "user", "default", first); err != nil {

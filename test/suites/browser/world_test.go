@@ -95,7 +95,8 @@ func (w *world) command(t *testing.T, args ...string) *exec.Cmd {
 	return command
 }
 
-// ui starts the live page, and returns its address.
+// ui starts the server of the live page, and returns its address. Open tabs on it only in subtests of t: the server is
+// killed before t's cleanup functions run, and a tab that is still open logs the broken connection as a console error.
 func (w *world) ui(t *testing.T, flags ...string) string {
 	t.Helper()
 	command := w.command(t, "ui")
