@@ -36,7 +36,9 @@ var _ = Describe("When etcd has no space left, the operator", func() {
 		for _, name := range names {
 			Eventually(rejected).WithArguments(name).ShouldNot(BeZero(), name)
 		}
-		Consistently(func() int { return len(requests(mark)) }).WithTimeout(holdPeriod).Should(BeNumerically("<=", len(names)*maxAttempts(begun)), "the number of retries must be bounded")
+		Consistently(func(g Gomega) {
+			g.Expect(countByKind(requests(mark))).To(HaveEach(BeNumerically("<=", len(names)*maxAttempts(begun))))
+		}).WithTimeout(holdPeriod).Should(Succeed(), "the number of retries must be bounded")
 
 		By("lifting etcd's size limit")
 		Expect(env.LimitStore(ctx, 0)).To(Succeed())
@@ -44,6 +46,16 @@ var _ = Describe("When etcd has no space left, the operator", func() {
 		catchUp(ctx) // later specs need the operator's watches to work
 	})
 })
+
+// countByKind counts requests by verb and resource, because maxAttempts is the limit for one kind of request. Besides its
+// applies of a child and of the status, the operator reads the child from the API server while its cache is stale.
+func countByKind(events cluster.Events) map[string]int {
+	counts := map[string]int{}
+	for _, e := range events {
+		counts[e.Verb+" "+e.ObjectRef.Resource]++
+	}
+	return counts
+}
 
 // fill stores a ConfigMap of half a megabyte in etcd.
 func fill(ctx context.Context) error {
