@@ -181,8 +181,7 @@ func syncedOf(app *v1alpha1.Application) string {
 	return string(c.Status) + "/" + c.Reason
 }
 
-// catchUp waits until the operator has seen and reconciled all earlier changes. After a fault, some of its watches may
-// not have restarted yet.
+// catchUp waits until the operator has seen and reconciled all earlier changes, with the limit that Probe.CatchUp describes.
 func catchUp(ctx context.Context) {
 	GinkgoHelper()
 	probe, err := env.NewProbe(ctx)

@@ -30,7 +30,6 @@ var _ = Describe("The operator applies the edits that it missed once its lists a
 	}
 	for _, fault := range everyFault {
 		It(fmt.Sprintf("from the fault %s", fault), func(ctx SpecContext) {
-			runWith(ctx, operatorFlags...) // restart, or the back-off would carry over from the previous fault
 			times := 3
 			if fault.String() == "slow" {
 				times = 1 // a slow watch succeeds, so the operator sends no further request
@@ -53,8 +52,6 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 		givenSynced(ctx, numbered(applicationCount), newPort)
 		Expect(lost.Hits()).NotTo(BeZero())
 		givenSynced(ctx, numbered(applicationCount), exposed) // the spec that the stale children match
-		proxy.Clear()
-		catchUp(ctx) // later specs need the operator's watches to work
 	})
 
 	It("applies an edit of both children, although a failed request reveals only one stale child at a time", func(ctx SpecContext) {
@@ -68,8 +65,6 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 			proxy.Add(applies, faultproxy.InTurn(faultproxy.CutAfter()))
 		}
 		givenSynced(ctx, numbered(applicationCount), newPort)
-		proxy.Clear()
-		catchUp(ctx)
 	})
 
 	It("creates a child again whose deletion got no response, although the stale child matches the new spec", func(ctx SpecContext) {
@@ -78,8 +73,6 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 		applyAll(ctx, numbered(applicationCount), internal)
 		Eventually(ctx, func(ctx context.Context) int { return len(must(takeSnapshot(ctx)).services) }).Should(BeZero())
 		givenSynced(ctx, numbered(applicationCount), exposed)
-		proxy.Clear()
-		catchUp(ctx)
 	})
 
 	It("applies edits late, but reverts none, if the listed Applications are stale", func(ctx SpecContext) {
@@ -95,6 +88,7 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 // its watches of them fail. It returns the audit log's position after the edits were applied.
 func listOld(ctx context.Context, resources ...string) cluster.Mark {
 	GinkgoHelper()
+	restartAfterSpec()
 	givenSynced(ctx, numbered(applicationCount), exposed)
 	before := &v1alpha1.ApplicationList{}
 	Expect(env.Client.List(ctx, before)).To(Succeed())
@@ -115,6 +109,7 @@ func listOld(ctx context.Context, resources ...string) cluster.Mark {
 // each resource get that resource's faults, one per request.
 func relist(ctx context.Context, faults map[string][]faultproxy.Fault) {
 	GinkgoHelper()
+	restartAfterSpec()
 	names := numbered(applicationCount)
 	givenSynced(ctx, names, exposed)
 	rules := map[string]*faultproxy.Rule{}

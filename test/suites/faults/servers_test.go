@@ -11,6 +11,7 @@ import (
 
 var _ = Describe("When the API server and etcd crash while all Applications are being edited, the operator", func() {
 	It("loses no edit, and stops writing afterwards", func(ctx SpecContext) {
+		restartAfterSpec()
 		crashes := 2
 		if long() {
 			crashes = 50

@@ -16,6 +16,7 @@ import (
 
 var _ = Describe("When etcd has no space left, the operator", func() {
 	It("retries with back-off, and applies the edits once there is space", func(ctx SpecContext) {
+		restartAfterSpec()
 		names := numbered(5)
 		givenSynced(ctx, names, exposed)
 		Expect(env.LimitStore(ctx, 1<<20)).To(Succeed())
@@ -43,7 +44,6 @@ var _ = Describe("When etcd has no space left, the operator", func() {
 		By("lifting etcd's size limit")
 		Expect(env.LimitStore(ctx, 0)).To(Succeed())
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
-		catchUp(ctx) // later specs need the operator's watches to work
 	})
 })
 

@@ -26,6 +26,7 @@ const faultPeriod = 300 * time.Millisecond
 
 var _ = Describe("After many random faults during concurrent edits by several managers, the operator", func() {
 	It("has lost no manager's write, and becomes idle", func(ctx SpecContext) {
+		restartAfterSpec()
 		seed, duration := uint64(GinkgoRandomSeed()), 15*time.Second
 		if long() {
 			duration = 10 * time.Minute

@@ -135,6 +135,12 @@ func runWith(ctx context.Context, flags ...string) {
 	GinkgoHelper()
 	Expect(env.StopOperator()).To(Succeed())
 	start(ctx, flags...)
+	restartAfterSpec()
+}
+
+// restartAfterSpec gives the next spec a new operator process. A spec that breaks watches must call it, because client-go
+// waits up to a minute before it restarts a watch that has failed repeatedly.
+func restartAfterSpec() {
 	DeferCleanup(func(ctx SpecContext) {
 		Expect(env.StopOperator()).To(Succeed())
 		start(ctx, operatorFlags...)

@@ -48,6 +48,8 @@ func (p *Probe) Namespace() string { return p.application.Namespace }
 // CatchUp waits until the operator has received all earlier events for Applications and their Deployments and Services.
 // Each kind has one watch, which delivers events in order. CatchUp therefore removes a label from each child of the probe,
 // edits the probe's spec, and waits until the labels are restored and the status reports the new generation.
+//
+// It can return while the watch of a child is broken, because the operator then reads the child from the API server.
 func (p *Probe) CatchUp(ctx context.Context) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
