@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// A webhook pins an image tag to its current digest, and a policy changes a variable. The mutated values are kept while
-// the spec, the webhook and the policy stay the same.
+// A webhook pins an image tag to its current digest, and a policy changes a variable. The mutated values are kept until
+// the spec's pod fields change.
 func TestMutatedValuesAreKept(t *testing.T) {
 	const tag = "registry.example/web:1.4"
 	pin := func(digest string) func([]byte) []byte {
@@ -58,12 +58,18 @@ func TestMutatedValuesAreKept(t *testing.T) {
 		{"the recheck finds the webhook and the policy removed", func(_ *Reconciler, s *server) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
 			s.mutate = nil
-		}, []string{"try Deployment", "apply Deployment"}},
+		}, []string{"try Deployment"}},
 		{"the response to the recheck has oversized managedFields", func(_ *Reconciler, s *server) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
 			s.mutate = withOversizedEntry
 		}, []string{"try Deployment"}},
-		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) { r.memories.of, s.mutate = nil, pin("a") }, []string{"try Deployment", "apply Deployment"}},
+		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) { r.memories.of, s.mutate = nil, pin("a") }, []string{"try Deployment"}},
+		{"a pod annotation changes after the policy was removed", func(_ *Reconciler, s *server) {
+			s.mutate = nil
+			app := s.cached["Application"].(*v1alpha1.Application)
+			app.Spec.PodAnnotations = map[string]string{"policy": "retired"}
+			app.Generation++
+		}, []string{"apply Deployment"}},
 		{"the operator restarts after the policy was removed and the tag was pushed again", func(r *Reconciler, s *server) { r.memories.of, s.mutate = nil, pin("b") }, []string{"try Deployment"}},
 		{"a second operator applies under the same manager name", func(_ *Reconciler, s *server) { show(s, "registry.example/older:1") }, []string{"apply Deployment"}},
 		{"the spec changes", func(_ *Reconciler, s *server) {
@@ -144,6 +150,14 @@ func TestImagePinnedByWebhookSurvivesOperatorRestart(t *testing.T) {
 		{"the previous operator stored no digest", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Status.MutationDigest = ""
 		}, "", v1alpha1.ReasonFieldsMutated},
+		{"the previous operator reported no mutation", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
+			app.Status.MutationDigest = ""
+			apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced).Reason = v1alpha1.ReasonSynced
+		}, first, v1alpha1.ReasonFieldsMutated},
+		{"the previous operator reported only yielded fields", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
+			app.Status.MutationDigest = ""
+			apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced).Reason = v1alpha1.ReasonFieldsYielded
+		}, first, v1alpha1.ReasonFieldsMutated},
 		{"the previous operator stored no digest, and had not applied the spec", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Status.MutationDigest = ""
 			setSyncedReason(app, v1alpha1.ReasonFieldConflict)

@@ -24,7 +24,7 @@ const (
 	ReasonFieldConflict = "FieldConflict"
 	// ReasonFieldsYielded: the child matches the spec, except for fields that conflictPolicy Yield leaves to other managers.
 	ReasonFieldsYielded = "FieldsYielded"
-	// ReasonFieldsMutated: the child matches the spec, except for fields that admission changes at each write, or that the
+	// ReasonFieldsMutated: the child matches the spec, except for fields that admission has changed, or that the
 	// API server ignores.
 	ReasonFieldsMutated = "FieldsMutated"
 	// ReasonOwnershipLost: a client cleared managedFields, so the owners of a child's fields are unknown.

@@ -1,15 +1,11 @@
 package child
 
 import (
-	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"maps"
 	"strings"
-	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,23 +17,29 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
-	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
 // A mutating webhook need not give the same result twice: one that pins image tags to digests picks another image after the tag was pushed
-// again. Applying the spec's value again would then replace all pods, so the operator keeps the value that admission chose.
-
-// recheckInterval is the time after which a mutation is checked again. Removing a webhook causes no event.
-const recheckInterval = time.Hour
+// again, and one that is down or handles only creations changes nothing. Applying the spec's value again would then replace all pods, so
+// the operator sends admission's values in the pod template until the spec's pod fields change.
 
 // absent is the suffix of a recorded mutation that removed the field.
 const absent = " <nil>"
 
 var templatePath = fieldpath.MakePathOrDie("spec", "template")
 
+// mutation is the desired and the live value of a field that admission has changed.
+type mutation struct {
+	// printed is the input of status.mutationDigest, so its format must stay the same across releases.
+	printed string
+	// exact also distinguishes values that print alike, such as the lists ["-p 80"] and ["-p", "80"].
+	exact string
+}
+
+func (m mutation) isRemoval() bool { return strings.HasSuffix(m.printed, absent) }
+
 // mutationsOf returns the desired and the live value of each changed field.
-func mutationsOf(intent *ownership.Intent, live client.Object, difference ownership.Difference) (map[string]string, error) {
+func mutationsOf(intent *ownership.Intent, live client.Object, difference ownership.Difference) (map[string]mutation, error) {
 	if difference.Changed.Empty() {
 		return noMutations, nil
 	}
@@ -45,16 +47,16 @@ func mutationsOf(intent *ownership.Intent, live client.Object, difference owners
 	if err != nil {
 		return nil, err
 	}
-	mutations := map[string]string{}
+	mutations := map[string]mutation{}
 	difference.Changed.Iterate(func(path fieldpath.Path) {
 		wanted, _ := intent.Value(path)
 		value, _ := valueAt(path)
-		mutations[path.String()] = fmt.Sprint(wanted, " ", value)
+		mutations[path.String()] = mutation{printed: fmt.Sprint(wanted, " ", value), exact: fmt.Sprintf("%#v %#v", wanted, value)}
 	})
 	return mutations, nil
 }
 
-var noMutations = map[string]string{}
+var noMutations = map[string]mutation{}
 
 // rememberMutations records the fields that admission has changed in a child that is in sync.
 func (s *Set) rememberMutations(c *child) (err error) {
@@ -81,9 +83,6 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 	if c.mem.mutations == nil {
 		s.recoverMutations(c, difference, current)
 	}
-	if len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutations, current) {
-		return nil, true, nil
-	}
 
 	// Preserve the fields of the pod template that admission has mutated as before.
 	preserve = fieldpath.NewSet()
@@ -92,27 +91,48 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 			preserve.Insert(path.Copy())
 		}
 	})
-	difference.Changed = difference.Changed.Difference(preserve)
-	if preserve.Empty() {
-		return nil, false, nil
-	}
+	onlyMutated = len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutations, current)
+
+	// A new spec may change the pods, or only the order of a list.
 	isNewSpec := c.mem.mutatedSpec != s.want.unscaled.short()
+	difference.Changed = difference.Changed.Difference(preserve)
 	if isNewSpec && reach.ChangesPods(difference) {
 		return nil, false, nil
 	}
-	return preserve, false, nil
+	if isNewSpec && onlyMutated {
+		onlyMutated, err = hasLiveOrder(c.plan)
+	}
+	if preserve.Empty() {
+		return nil, onlyMutated, err
+	}
+	return preserve, onlyMutated, err
 }
 
-// recoverMutations restores the mutations from the status after a restart. status.mutationDigest covers those of the pod template. If the
-// status says that this spec was applied, all other differences are mutations, too.
-func (s *Set) recoverMutations(c *child, difference ownership.Difference, current map[string]string) {
+// hasLiveOrder reports whether the desired lists are in the same order as the live ones. The plan's own difference does
+// not show that while any value differs.
+func hasLiveOrder(plan *ssa.Plan) (bool, error) {
+	unchanged, err := plan.Target.WithoutFields(plan.Difference.Changed)
+	if err != nil {
+		return false, err
+	}
+	difference, err := unchanged.Compare(plan.Live)
+	if err != nil {
+		return false, err
+	}
+	return difference.Reordered.Empty(), nil
+}
+
+// recoverMutations restores the mutations from the status after a restart. status.mutationDigest covers the values in the pod template.
+// If the status says that this spec was applied, the other differences can be mutations, too.
+func (s *Set) recoverMutations(c *child, difference ownership.Difference, current map[string]mutation) {
 	spec, digest, recorded := strings.Cut(s.app.Status.MutationDigest, "-")
 	recorded = recorded && c.ID == desired.DeploymentID
+	synced := reportedSync(s.app)
 	switch {
 	case recorded && digest != digestOfMutations(inPodTemplate(current)):
 		// The pod template differs in another way than the status has recorded, so the mutations stay unknown.
-	case reportedSync(s.app).Status == metav1.ConditionTrue && difference.OfValuesAlone():
-		c.mem.mutations = current
+	case synced.Status == metav1.ConditionTrue && difference.OfValuesAlone():
+		c.mem.mutations = reportedMutations(current, synced.Reason, recorded)
 		c.mem.mutatedSpec = s.want.unscaled.short()
 	case recorded:
 		c.mem.mutations = inPodTemplate(current)
@@ -120,74 +140,21 @@ func (s *Set) recoverMutations(c *child, difference ownership.Difference, curren
 	}
 }
 
-// applyIfUnmutated handles a child that differs only by known mutations. It applies the spec only if a dry run shows
-// that admission now leaves at least one of those fields unchanged, and mutates no field to a new value.
-func (s *Set) applyIfUnmutated(ctx context.Context, c *child, options ssa.Options) error {
-	if s.app.Spec.Paused {
-		return s.conclude(c, ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference})
-	}
-	accepted := false
-	err := s.admit(pace.Deferrable, c)
-	if err == nil {
-		accepted, err = s.acceptsSpec(ctx, c)
-	}
-	if err != nil && !errors.As(err, new(*pace.ThrottledError)) {
-		return err
-	}
-	if !accepted {
-		c.plan.Steps, c.sent = nil, false
-	}
-	return s.execute(ctx, c, options)
-}
-
-// acceptsSpec sends a dry run, and reports whether admission now mutates fewer fields, and none to a new value.
-func (s *Set) acceptsSpec(ctx context.Context, c *child) (bool, error) {
-	if err := s.confirm(ctx, c); err != nil {
-		return false, err
-	}
-	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, DryRun: true})
-	switch {
-	case apierrors.IsBadRequest(err), err != nil && outcome.Classify(err) == outcome.FailureForbidden:
-		return false, nil // a denial, or a webhook that does not support dry runs, leaves the child as it is
-	case err != nil, result.Action == ssa.Blocked: // the real apply reports the conflict
-		return true, err
-	}
-	mutations, err := mutationsOf(c.plan.Target, result.Object, result.Remaining)
-	for field, values := range mutations {
-		if c.mem.mutations[field] != values {
-			return false, err
+// reportedMutations returns the differences that count as mutations under a true condition Synced with the given reason. No recheck
+// corrects the pod template, so a difference there counts only if the status is evidence of it.
+func reportedMutations(differences map[string]mutation, reason string, hasDigest bool) map[string]mutation {
+	mutations := maps.Clone(differences)
+	maps.DeleteFunc(mutations, func(field string, m mutation) bool {
+		switch {
+		case !isInPodTemplate(field):
+			return false
+		case m.isRemoval(): // no digest covers it, and a reason such as FieldsYielded takes precedence over FieldsMutated
+			return reason == v1alpha1.ReasonSynced
+		default:
+			return !hasDigest && reason != v1alpha1.ReasonFieldsMutated
 		}
-	}
-	return len(mutations) < len(c.mem.mutations), err
-}
-
-func isMutated(difference *ownership.Difference) bool {
-	if difference == nil {
-		return false
-	}
-	return !difference.Changed.Empty() || !difference.Reordered.Empty()
-}
-
-// scheduleRecheck schedules the next check of a mutated child. After an update the check is due at once, because the
-// API server drops some fields when the type of a Service changes, and rejects them only in the next apply.
-func (s *Set) scheduleRecheck(c *child) {
-	if !isMutated(c.result.Mutated) || s.app.Spec.Paused || !c.recheckAt.IsZero() {
-		return
-	}
-	now, retry := s.Clock.Now(), &c.mem.retry
-	c.recheckAt = retry.At()
-	if c.result.Outcome == outcome.Configured {
-		c.recheckAt = now
-	} else if retry.Err() != nil || !c.recheckAt.After(now) {
-		c.recheckAt = now.Add(pace.Jitter(recheckInterval))
-	}
-}
-
-func (s *Set) isRecheckDue(c *child, known ssa.Result) bool {
-	if !isMutated(&known.Remaining) || s.app.Spec.Paused {
-		return false
-	}
-	return c.mem.retry.Err() != nil || c.mem.retry.IsDue(s.Clock.Now())
+	})
+	return mutations
 }
 
 // MutationDigest returns the value of status.mutationDigest: the digests of the spec and of the mutations of its pod template.
@@ -207,16 +174,20 @@ func (s *Set) MutationDigest() string {
 
 // inPodTemplate returns the mutations that set a value in the pod template. It omits removed fields, because another
 // client could also have removed them.
-func inPodTemplate(mutations map[string]string) map[string]string {
+func inPodTemplate(mutations map[string]mutation) map[string]mutation {
 	podMutations := maps.Clone(mutations)
-	maps.DeleteFunc(podMutations, func(field, values string) bool {
-		return !strings.HasPrefix(field, templatePath.String()+".") || strings.HasSuffix(values, absent)
-	})
+	maps.DeleteFunc(podMutations, func(field string, m mutation) bool { return !isInPodTemplate(field) || m.isRemoval() })
 	return podMutations
 }
 
-func digestOfMutations(mutations map[string]string) string {
-	return Digest(sha256.Sum256([]byte(fmt.Sprint(mutations)))).short() // Sprint sorts the keys
+func isInPodTemplate(field string) bool { return strings.HasPrefix(field, templatePath.String()+".") }
+
+func digestOfMutations(mutations map[string]mutation) string {
+	printed := make(map[string]string, len(mutations))
+	for field, m := range mutations {
+		printed[field] = m.printed
+	}
+	return Digest(sha256.Sum256([]byte(fmt.Sprint(printed)))).short() // Sprint sorts the keys
 }
 
 // reportedSync returns the stored condition Synced if it refers to the current generation, and the zero value otherwise.

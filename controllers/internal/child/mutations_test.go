@@ -2,6 +2,7 @@ package child
 
 import (
 	"maps"
+	"slices"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,8 +21,8 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 	}}
 	difference := ownership.UpToDate()
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "type"))
-	mutations := map[string]string{".spec.type": "LoadBalancer ClusterIP"}
-	for id, want := range map[desired.ID]map[string]string{desired.ServiceID: mutations, desired.DeploymentID: nil} {
+	mutations := map[string]mutation{".spec.type": {printed: "LoadBalancer ClusterIP"}}
+	for id, want := range map[desired.ID]map[string]mutation{desired.ServiceID: mutations, desired.DeploymentID: nil} {
 		set := new(Syncer).newSet(t.Context(), app, &Desired{}, &Memory{})
 		c := set.byID(id)
 		if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, want) {
@@ -32,8 +33,8 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 
 // If the spec was edited while the operator was down, only the differences that the digest covers count as mutations.
 func TestOnlyMutationsCoveredByDigestAreRecoveredAfterSpecEdit(t *testing.T) {
-	podMutations := map[string]string{".spec.template.spec.hostname": "a b"}
-	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a" + absent}
+	podMutations := map[string]mutation{".spec.template.spec.hostname": {printed: "a b"}}
+	mutations := map[string]mutation{".spec.replicas": {printed: "1 2"}, ".spec.template.spec.subdomain": {printed: "a" + absent}}
 	maps.Copy(mutations, podMutations)
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Status: v1alpha1.ApplicationStatus{
 		MutationDigest: "1234-" + digestOfMutations(podMutations),
@@ -45,5 +46,25 @@ func TestOnlyMutationsCoveredByDigestAreRecoveredAfterSpecEdit(t *testing.T) {
 	c := set.byID(desired.DeploymentID)
 	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, podMutations) || c.mem.mutatedSpec != "1234" {
 		t.Errorf("recovered %v for spec %q", c.mem.mutations, c.mem.mutatedSpec)
+	}
+}
+
+func TestDifferenceInPodTemplateCountsAsMutationOnlyIfTheStatusShowsIt(t *testing.T) {
+	const count, value, removal = ".spec.replicas", ".spec.template.spec.hostname", ".spec.template.spec.subdomain"
+	differences := map[string]mutation{count: {printed: "1 2"}, value: {printed: "a b"}, removal: {printed: "a" + absent}}
+	for _, c := range []struct {
+		name      string
+		reason    string
+		hasDigest bool
+		want      []string
+	}{
+		{name: "in sync", reason: v1alpha1.ReasonSynced, want: []string{count}},
+		{name: "mutated, without a digest", reason: v1alpha1.ReasonFieldsMutated, want: []string{count, value, removal}},
+		{name: "yielded, without a digest", reason: v1alpha1.ReasonFieldsYielded, want: []string{count, removal}},
+		{name: "yielded, with a digest", reason: v1alpha1.ReasonFieldsYielded, hasDigest: true, want: []string{count, value, removal}},
+	} {
+		if got := slices.Sorted(maps.Keys(reportedMutations(differences, c.reason, c.hasDigest))); !slices.Equal(got, c.want) {
+			t.Errorf("%s: %v, want %v", c.name, got, c.want)
+		}
 	}
 }

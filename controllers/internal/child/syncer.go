@@ -122,7 +122,7 @@ type childMemory struct {
 	suspect suspectVersion
 	// mutations are the fields that admission changed in the last apply, with the desired and the live value. They are nil until that is
 	// known. mutatedSpec is the short digest of the spec of that apply.
-	mutations   map[string]string
+	mutations   map[string]mutation
 	mutatedSpec string
 	// baseline is nil unless the child was in sync with the current spec. Then it lists the yielded and mutated fields.
 	baseline []string

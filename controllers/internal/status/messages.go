@@ -9,6 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -31,10 +32,15 @@ const maxShown = 256
 // displayPath returns a printable, bounded form of a path. A map key can contain any text.
 func displayPath(path string) string { return printable.Line(path, maxShown) }
 
-// mutatedMessage names the fields that the API server or admission changes.
+// mutatedMessage names the fields that the API server or admission has changed, and how the pods get the spec's values back.
 func mutatedMessage(result *outcome.Result) string {
-	return fmt.Sprintf("%s matches the spec except for fields that a webhook or policy changes at each write, or that the API server ignores: %s",
+	message := fmt.Sprintf("%s matches the spec except for fields that a webhook or policy has changed, or that the API server ignores: %s",
 		result.Describe(), listSome(mutations(result.Mutated)))
+	if !reach.ChangesPods(*result.Mutated) {
+		return message
+	}
+	return sentences(message, "The pods keep these values. To apply the spec's values again, change a pod field, such as spec.podAnnotations; "+
+		"kubectl rollout restart does not do that")
 }
 
 // yieldMessage names the yielded fields, with a remedy for those that no manager will release.

@@ -199,7 +199,7 @@ var _ = Describe("With admission control on the children, the operator", func() 
 		}),
 	)
 
-	It("restores the spec's image after a mutating webhook is removed, even if the spec has an empty variable", func(ctx SpecContext) {
+	It("restores the spec's image only once a pod field changes after a webhook's removal, even if the spec has an empty variable", func(ctx SpecContext) {
 		const image = "registry.example/web:1"
 		webhook := rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "mirror.example/web:1" })
 		imageOfProbe := func(ctx context.Context) (string, error) {
@@ -209,12 +209,17 @@ var _ = Describe("With admission control on the children, the operator", func() 
 		}
 		Eventually(ctx, imageOfProbe).Should(Equal("mirror.example/web:1"))
 		write(ctx, "{image: '"+image+"', env: [{name: EMPTY, value: ''}]}")
-		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("image")))
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("spec.podAnnotations")))
 		waitForQuiet()
 
 		Expect(webhook.Unregister(ctx)).To(Succeed())
 		Eventually(ctx, imageOfProbe).ShouldNot(HavePrefix("mirror.example"))
 		edit(ctx, "somebody", deploymentStub(), "{metadata: {annotations: {note: a}}}")
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("mirror.example/web:1"))
+
+		By("changing a pod annotation, as the message advises")
+		write(ctx, "{image: '"+image+"', env: [{name: EMPTY, value: ''}], podAnnotations: {mirror: retired}}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Synced", Not(BeEmpty())))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal(image))
 	})
@@ -363,10 +368,10 @@ var _ = Describe("With admission control on the children, the operator", func() 
 		Eventually(ctx, liveImage).Should(Equal("registry.example/web:2@sha256:b"))
 		waitForQuiet()
 
-		By("removing the webhook, which restores the spec's image")
+		By("removing the webhook, and changing a pod field, which restores the spec's image")
 		Expect(webhook.Unregister(ctx)).To(Succeed())
 		Eventually(ctx, probedImage).ShouldNot(ContainSubstring("@"))
-		whileOperatorIsDown(ctx, func() {})
+		whileOperatorIsDown(ctx, func() { write(ctx, "{image: registry.example/web:2, podAnnotations: {pinning: retired}}") })
 		eventuallySynced(ctx)
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:2"))
 	})

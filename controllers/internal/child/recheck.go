@@ -1,0 +1,103 @@
+package child
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
+)
+
+// recheckInterval is the time after which a mutation is checked again. Removing a webhook causes no event.
+const recheckInterval = time.Hour
+
+// applyIfUnmutated handles a child that differs only by known mutations. It applies only if a dry run shows that a field
+// outside the pod template would get the spec's value.
+func (s *Set) applyIfUnmutated(ctx context.Context, c *child, options ssa.Options) error {
+	if s.app.Spec.Paused {
+		return s.conclude(c, ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference})
+	}
+	accepted := false
+	err := s.admit(pace.Deferrable, c)
+	if err == nil {
+		accepted, err = s.acceptsSpec(ctx, c, options.Preserve)
+	}
+	if err != nil && !errors.As(err, new(*pace.ThrottledError)) {
+		return err
+	}
+	if !accepted {
+		c.plan.Steps, c.sent = nil, false
+	}
+	return s.execute(ctx, c, options)
+}
+
+// acceptsSpec sends a dry run, and reports whether admission now mutates fewer fields, and none to a new value, while the pod
+// template stays the same.
+func (s *Set) acceptsSpec(ctx context.Context, c *child, preserve *fieldpath.Set) (bool, error) {
+	if err := s.confirm(ctx, c); err != nil {
+		return false, err
+	}
+	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: preserve, DryRun: true})
+	switch {
+	case apierrors.IsBadRequest(err), err != nil && outcome.Classify(err) == outcome.FailureForbidden:
+		return false, nil // a denial, or a webhook that does not support dry runs, leaves the child as it is
+	case err != nil, result.Action == ssa.Blocked: // the real apply reports the conflict
+		return true, err
+	case replacesPods(c.live, result.Object): // a field that admission has removed cannot be preserved
+		return false, nil
+	}
+	mutations, err := mutationsOf(c.plan.Target, result.Object, result.Remaining)
+	for field, values := range mutations {
+		if c.mem.mutations[field] != values {
+			return false, err
+		}
+	}
+	return len(mutations) < len(c.mem.mutations), err
+}
+
+func replacesPods(live, applied client.Object) bool {
+	before, isDeployment := live.(*appsv1.Deployment)
+	if !isDeployment {
+		return false
+	}
+	after, isDeployment := applied.(*appsv1.Deployment)
+	return !isDeployment || !equality.Semantic.DeepEqual(before.Spec.Template, after.Spec.Template)
+}
+
+func isMutated(difference *ownership.Difference) bool {
+	if difference == nil {
+		return false
+	}
+	return !difference.Changed.Empty() || !difference.Reordered.Empty()
+}
+
+// scheduleRecheck schedules the next check of a mutated child. After an update the check is due at once, because the
+// API server drops some fields when the type of a Service changes, and rejects them only in the next apply.
+func (s *Set) scheduleRecheck(c *child) {
+	if !isMutated(c.result.Mutated) || s.app.Spec.Paused || !c.recheckAt.IsZero() {
+		return
+	}
+	now, retry := s.Clock.Now(), &c.mem.retry
+	c.recheckAt = retry.At()
+	if c.result.Outcome == outcome.Configured {
+		c.recheckAt = now
+	} else if retry.Err() != nil || !c.recheckAt.After(now) {
+		c.recheckAt = now.Add(pace.Jitter(recheckInterval))
+	}
+}
+
+func (s *Set) isRecheckDue(c *child, known ssa.Result) bool {
+	if !isMutated(&known.Remaining) || s.app.Spec.Paused {
+		return false
+	}
+	return c.mem.retry.Err() != nil || c.mem.retry.IsDue(s.Clock.Now())
+}
