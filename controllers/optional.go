@@ -34,6 +34,9 @@ const (
 	// attemptInterval is the minimum time between two attempts to start a kind. Until then, all Applications get the
 	// last failure.
 	attemptInterval = time.Second
+	// stopGracePeriod is the time from the end of a kind's watch until its users are woken. An API server that is
+	// starting answers 403 until it has loaded the roles, and healthy Applications must not report that.
+	stopGracePeriod = 10 * time.Second
 )
 
 type workQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -241,9 +244,22 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 		o.wakeUsers(k)
 		<-lifetime.Done()
 		k.running.CompareAndSwap(caches, nil)
-		o.wakeUsers(k)
+		o.wakeUsersUnlessRestarted(k)
 	}()
 	return nil
+}
+
+// wakeUsersUnlessRestarted wakes the users of a stopped kind after the grace period. Their reconciles start its caches
+// again, or report why that fails.
+func (o *optionalKinds) wakeUsersUnlessRestarted(k *optionalKind) {
+	select {
+	case <-o.lifetime.Done():
+		return
+	case <-time.After(stopGracePeriod):
+	}
+	if k.running.Load() == nil {
+		o.wakeUsers(k)
+	}
 }
 
 // wakeUsers enqueues the Applications that use a kind, so that they report its new state. Every start of the operator

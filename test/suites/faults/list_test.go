@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -81,6 +82,37 @@ var _ = Describe("When the API server returns stale lists, the operator", func()
 		applyAll(ctx, numbered(applicationCount), newPort)
 		proxy.Clear()
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
+	})
+})
+
+var _ = Describe("When the API server denies the watch of an optional kind, the operator", func() {
+	It("writes no status and no Event for a brief denial, and reports a lasting one within 30 seconds", func(ctx SpecContext) {
+		restartAfterSpec()
+		applyAll(ctx, numbered(applicationCount), "{image: 'registry.example/web:1', disruptionBudget: {}}")
+		Eventually(ctx, syncedStates).Should(HaveExactElements("True/" + v1alpha1.ReasonSynced))
+		catchUp(ctx)
+		reads := faultproxy.Match{Verbs: []string{"list", "watch"}, Resource: "poddisruptionbudgets"}
+		deny := func() *faultproxy.Rule {
+			rule := proxy.Add(reads, faultproxy.Status(http.StatusForbidden))
+			Eventually(func() int { return proxy.CutOff(reads) + rule.Hits() }).ShouldNot(BeZero())
+			Eventually(rule.Hits).ShouldNot(BeZero())
+			return rule
+		}
+
+		By("denying the watch for two seconds, as an API server that is starting does")
+		begin := now()
+		denial := deny()
+		Consistently(func() cluster.Events { return requests(begin, statusWrites) }).WithTimeout(holdPeriod).Should(BeEmpty())
+		proxy.Remove(denial)
+		watches := proxy.Add(faultproxy.Match{Verbs: []string{"watch"}, Resource: reads.Resource}, faultproxy.Pass())
+		Eventually(watches.Hits).Should(BeNumerically(">=", 3), "the check of the permissions and both caches should watch again")
+		catchUp(ctx)
+		Expect(requests(begin, cluster.Writes())).To(BeEmpty())
+
+		By("denying the watch for good")
+		proxy.Remove(watches)
+		deny()
+		Eventually(ctx, syncedStates).WithTimeout(30 * time.Second).Should(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
 	})
 })
 
