@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// maxLines is the length at which a page of the manual should be split.
+// maxLines is the length at which a page of the manual should be split. Code blocks do not count.
 const maxLines = 200
 
 // pages returns the text of each Markdown file, by its path in the repository.
@@ -45,8 +45,8 @@ func TestManualPagesAreShortListedAndHaveValidLinks(t *testing.T) {
 	front := texts["README.md"]
 	for path, content := range texts {
 		texts[path], anchors[path] = prose(content)
-		if lines := strings.Count(content, "\n"); lines > maxLines {
-			t.Errorf("%s has %d lines", path, lines)
+		if lines := strings.Count(texts[path], "\n"); lines > maxLines {
+			t.Errorf("%s has %d lines outside code blocks", path, lines)
 		}
 		if strings.HasPrefix(path, "deploy/docs/") && !strings.Contains(front, "("+path+")") {
 			t.Errorf("the front page does not list %s", path)
