@@ -31,7 +31,7 @@ type release string
 const (
 	// firstRelease and latestRelease are named here because releases() sorts by name, not by age.
 	firstRelease  release = "2a943c5"
-	latestRelease release = "fe42d2d1"
+	latestRelease release = "56ccda9f"
 	// rolesRelease is the oldest release whose roles the current operator must work with.
 	rolesRelease release = "0c0e5e89"
 )
