@@ -63,7 +63,10 @@ func TestMutatedValuesAreKept(t *testing.T) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
 			s.mutate = withOversizedEntry
 		}, []string{"try Deployment"}},
-		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) { r.memories.of, s.mutate = nil, pin("a") }, []string{"try Deployment"}},
+		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) {
+			r.memories.of = nil
+			s.mutate = pin("a")
+		}, []string{"try Deployment"}},
 		{"a pod annotation changes after the policy was removed", func(_ *Reconciler, s *server) {
 			s.mutate = nil
 			app := s.cached["Application"].(*v1alpha1.Application)

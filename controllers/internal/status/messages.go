@@ -39,8 +39,8 @@ func mutatedMessage(result *outcome.Result) string {
 	if !reach.ChangesPods(*result.Mutated) {
 		return message
 	}
-	return sentences(message, "The pods keep these values. To apply the spec's values again, change a pod field, such as spec.podAnnotations; "+
-		"kubectl rollout restart does not do that")
+	return sentences(message, "Once the webhook or policy is removed, change a pod field, such as spec.podAnnotations, "+
+		"to give the pods the spec's values; kubectl rollout restart does not do that")
 }
 
 // yieldMessage names the yielded fields, with a remedy for those that no manager will release.
