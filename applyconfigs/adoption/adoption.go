@@ -3,6 +3,7 @@
 package adoption
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -93,18 +94,24 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	case control == takeover.Foreign:
 		return leave("exists already and is controlled by %s %s, so it is not changed: delete it through its owner, or %s",
 			owner.Kind, owner.Name, rename)
+	case objection != "" && !hasUsableSelector(asDeployment(live)):
+		return leave(foreign+" It cannot be adopted: %s. To go on, %s, or delete the existing object", objection, rename)
 	case objection != "":
-		return leave("exists already and does not belong to this Application, so it is not changed: delete it, or %s. "+
-			"It cannot be adopted: %s", rename, objection)
+		return leave(foreign+" To have it adopted, set the Application's %s, and annotate the Deployment with %s=%s. "+
+			"Otherwise %s, or delete the existing object",
+			strings.Join(requiredFields(asDeployment(live), app), " and "), v1alpha1.AnnotationAdopt, app.Name, rename)
 	case LooksRestored(live, app):
-		return leave("exists already and does not belong to this Application, so it is not changed. It looks restored from a backup, because it has the "+
-			"operator's labels but no owner: run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",
+		return leave(foreign+" It looks restored from a backup, because it has the operator's labels but no owner: "+
+			"run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",
 			app.Name, app.Namespace, v1alpha1.AnnotationAdopt)
 	default:
-		return leave("exists already and does not belong to this Application, so it is not changed: delete it, "+
-			"annotate it with %s=%s to have it adopted, or %s", v1alpha1.AnnotationAdopt, app.Name, rename)
+		return leave(foreign+" To have it adopted, annotate it with %s=%s. Otherwise %s, or delete the existing object",
+			v1alpha1.AnnotationAdopt, app.Name, rename)
 	}
 }
+
+// foreign begins the reason for an object that has no controller and no consent.
+const foreign = "exists already and does not belong to this Application, so it is not changed."
 
 func leave(format string, args ...any) Verdict {
 	return Verdict{Leave, fmt.Sprintf(format, args...)}
@@ -115,16 +122,12 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 	if owner != nil {
 		return fmt.Sprintf("it is already controlled by %s %s", owner.Kind, owner.Name)
 	}
-	deployment, isDeployment := live.(*appsv1.Deployment)
-	if content, isUnstructured := live.(*unstructured.Unstructured); isUnstructured && content.GroupVersionKind() == desired.DeploymentKind.GroupVersionKind {
-		deployment = &appsv1.Deployment{}
-		// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
-		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, deployment)
-	} else if !isDeployment {
+	deployment := asDeployment(live)
+	if deployment == nil {
 		return ""
 	}
 	liveSelector, appSelector := deployment.Spec.Selector, app.Selector()
-	if liveSelector != nil && len(liveSelector.MatchLabels) == 0 {
+	if !hasUsableSelector(deployment) {
 		return fmt.Sprintf("its selector %q has no matchLabels, which an Application needs, and the selector of a Deployment cannot be changed",
 			metav1.FormatLabelSelector(liveSelector))
 	}
@@ -135,14 +138,55 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 				"set spec.selector to the Deployment's selector",
 			metav1.FormatLabelSelector(liveSelector), desired.FormatSelector(appSelector)))
 	}
-	var containers []string
-	for i := range deployment.Spec.Template.Spec.Containers {
-		containers = append(containers, deployment.Spec.Template.Spec.Containers[i].Name)
-	}
-	if len(containers) > 0 && !slices.Contains(containers, app.ContainerName()) {
+	if containers := otherContainers(deployment, app); len(containers) > 0 {
 		objections = append(objections, fmt.Sprintf(
 			"the Application's container %q would be added to the existing containers %q: set spec.containerName to the container that runs spec.image",
 			app.ContainerName(), containers))
 	}
 	return strings.Join(objections, "; and ")
+}
+
+// requiredFields returns the fields, with their values, that the spec needs before it can adopt a Deployment.
+func requiredFields(deployment *appsv1.Deployment, app *v1alpha1.Application) []string {
+	var fields []string
+	if !equality.Semantic.DeepEqual(deployment.Spec.Selector, app.Selector()) {
+		selector, _ := json.Marshal(deployment.Spec.Selector) // a selector has only strings
+		fields = append(fields, fmt.Sprintf("spec.selector to %s", selector))
+	}
+	containers := otherContainers(deployment, app)
+	if len(containers) == 1 {
+		fields = append(fields, fmt.Sprintf("spec.containerName to %q", containers[0]))
+	} else if len(containers) > 1 {
+		fields = append(fields, fmt.Sprintf("spec.containerName to the one of %q that runs spec.image", containers))
+	}
+	return fields
+}
+
+// otherContainers returns the names of a Deployment's containers, unless one of them is the Application's container.
+func otherContainers(deployment *appsv1.Deployment, app *v1alpha1.Application) []string {
+	var names []string
+	for i := range deployment.Spec.Template.Spec.Containers {
+		names = append(names, deployment.Spec.Template.Spec.Containers[i].Name)
+	}
+	if slices.Contains(names, app.ContainerName()) {
+		return nil
+	}
+	return names
+}
+
+func hasUsableSelector(deployment *appsv1.Deployment) bool {
+	return deployment.Spec.Selector == nil || len(deployment.Spec.Selector.MatchLabels) > 0
+}
+
+// asDeployment returns a typed or unstructured Deployment as its Go type, and nil for any other object.
+func asDeployment(live ownership.Object) *appsv1.Deployment {
+	content, isUnstructured := live.(*unstructured.Unstructured)
+	if !isUnstructured || content.GroupVersionKind() != desired.DeploymentKind.GroupVersionKind {
+		deployment, _ := live.(*appsv1.Deployment)
+		return deployment
+	}
+	deployment := &appsv1.Deployment{}
+	// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, deployment)
+	return deployment
 }

@@ -112,3 +112,17 @@ func TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels(t *testing.T) {
 		t.Errorf("%+v", verdict)
 	}
 }
+
+func TestVerdictBeginsWithTheStepsOfAnAdoptionAndEndsWithDeletion(t *testing.T) {
+	live := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{
+		Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}},
+		Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy"}, {Name: "server"}}}},
+	}}
+	live.Name = "web"
+	const want = foreign + ` To have it adopted, set the Application's spec.selector to {"matchLabels":{"app":"web"}} and ` +
+		`spec.containerName to the one of ["proxy" "server"] that runs spec.image, and annotate the Deployment with application.mycompany.io/adopt=web. ` +
+		"Otherwise give the Application another name, or delete the existing object"
+	if got := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}}).Reason; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

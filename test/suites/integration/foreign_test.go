@@ -30,8 +30,8 @@ var _ = Describe("An unrelated object that has the name of an Application's chil
 		By("applying an Application of the same name")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(haveResourceExists("Deployment", And(
-			ContainSubstring("cannot be adopted"), ContainSubstring(`its selector is "made=by-hand"`),
-			Not(ContainSubstring(v1alpha1.AnnotationAdopt)))))
+			ContainSubstring(`To have it adopted, set the Application's spec.selector to {"matchLabels":{"made":"by-hand"}}`),
+			ContainSubstring(v1alpha1.AnnotationAdopt))))
 		Eventually(ctx, service).Should(beControlledBy(mustGet(ctx, application)))
 
 		By("checking that the Deployment is unchanged")

@@ -238,8 +238,8 @@ var _ = Describe("The diff command", suite.Core, func() {
 		Expect(kubectl(ctx, "", "create", "deployment", "web", "--image=other", "--namespace="+namespace).code).To(BeZero())
 		r := diffFile(ctx, ourSpec)
 		Expect(r.code).To(Equal(1), r.stderr)
-		Expect(r.stdout).To(ContainSubstring("would be left as it is, because it exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. " +
-			`It cannot be adopted: its selector is "app=web" but the Application's is "app=web,owner=application-operator"`))
+		Expect(r.stdout).To(ContainSubstring("would be left as it is, because it exists already and does not belong to this Application, so it is not changed. " +
+			`To have it adopted, set the Application's spec.selector to {"matchLabels":{"app":"web"}}`))
 	})
 
 	It("hides the values of variables with --redact, but shows that they differ", func(ctx SpecContext) {

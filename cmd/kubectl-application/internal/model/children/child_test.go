@@ -28,10 +28,10 @@ func TestChildExplainsWhyOperatorDoesNotWriteLiveObject(t *testing.T) {
 	}{
 		"controlled by the Application":                   {owner: &ours},
 		"controlled by the Application and being deleted": {owner: &ours, deleting: true, want: "is being deleted"},
-		"no controller":               {want: "exists already and does not belong to this Application, so it is not changed: delete it, annotate it with application.mycompany.io/adopt=web to have it adopted"},
+		"no controller":               {want: "exists already and does not belong to this Application, so it is not changed. To have it adopted, annotate it with application.mycompany.io/adopt=web"},
 		"no controller, with consent": {consents: true},
-		"different selector": {selector: map[string]any{"app": "web"}, want: `exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. ` +
-			`It cannot be adopted: its selector is "app=web" but the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
+		"different selector": {selector: map[string]any{"app": "web"}, want: "exists already and does not belong to this Application, so it is not changed. " +
+			`To have it adopted, set the Application's spec.selector to {"matchLabels":{"app":"web"}}, and annotate the Deployment`},
 		"different selector, with consent":     {consents: true, selector: map[string]any{"app": "web"}, want: `has the annotation application.mycompany.io/adopt but cannot be adopted: its selector is "app=web"`},
 		"another controller":                   {owner: &foreign, want: "exists already and is controlled by Site shop, so it is not changed"},
 		"another controller, with consent":     {owner: &foreign, consents: true, want: "has the annotation application.mycompany.io/adopt but cannot be adopted: it is already controlled by Site shop"},
