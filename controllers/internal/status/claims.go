@@ -69,7 +69,8 @@ func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) s
 	case slices.Contains(managers, record.Kept):
 		return "Once the kept values are in Git, " + command + " --manager=" + record.Kept.Name
 	case !slices.ContainsFunc(managers, record.MayKeepWriting):
-		return "Before changing them, " + command
+		return "Before changing them, put every value of each manager that should stay into the spec, " +
+			"and then remove its entry from metadata.managedFields; or " + command
 	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:
 		return "If their managers have stopped writing them, " + command
 	default:
@@ -85,10 +86,14 @@ func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 			continue
 		}
 		owners := slices.DeleteFunc(slices.Clone(result.Conflicts), func(c ownership.Conflict) bool { return !c.Path.Equals(desired.ImagePath(app)) })
-		if len(owners) > 0 {
-			return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To roll out spec.image, %s",
-				ownedBy(owners), takeField)
+		if len(owners) == 0 {
+			continue
 		}
+		remedy := takeField
+		if areOneTime(owners) {
+			remedy = entryRemoval(result.Kind, owners) + "; or " + takeField
+		}
+		return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To roll out spec.image, %s", ownedBy(owners), remedy)
 	}
 	return ""
 }

@@ -107,12 +107,33 @@ func TestConflictMessageNamesChildAndRemedy(t *testing.T) {
 	child.Live = fixture.Deployment()
 	message := conflictMessage(desired.SourcesOf(fixture.App()), child)
 	for _, part := range []string{
-		"Deployment web was not updated",                                              // the effect
-		`.spec.replicas is owned by "kubectl" (Update, subresource scale)`,            // the conflicting field
-		"set the spec to the live value", "take the field (kubectl application take)", // the remedies
+		"Deployment web was not updated",                                   // the effect
+		`.spec.replicas is owned by "kubectl" (Update, subresource scale)`, // the conflicting field
+		"first put every value of that manager that should stay into the spec; " +
+			"then remove its entry from the Deployment's metadata.managedFields; or use kubectl application keep or take",
 	} {
 		if !strings.Contains(message, part) {
 			t.Errorf("the message lacks %q: %s", part, message)
+		}
+	}
+}
+
+func TestAdviceRemovesEntriesOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
+	app := fixture.App()
+	for name, c := range map[string]struct {
+		other ownership.Conflict
+		want  int
+	}{
+		"another kubectl command":  {other: ownership.Conflict{Manager: "kubectl-set", Operation: byUpdate}, want: 1},
+		"a controller":             {other: ownership.Conflict{Manager: "canary", Operation: byUpdate}},
+		"kubectl with server-side": {other: ownership.Conflict{Manager: "kubectl", Operation: byApply}},
+		"a kept hotfix":            {other: ownership.Conflict{Manager: v1alpha1.FieldManagerKept, Operation: byUpdate}},
+	} {
+		c.other.Field = desired.ImagePath(app).String()
+		child := resultWithConflicts(t, app, "Deployment", replicasConflict, c.other)
+		child.Live = fixture.Deployment()
+		if got := advice(desired.SourcesOf(app), child); strings.Count(got, "remove its entry") != c.want {
+			t.Errorf("%s: %s", name, got)
 		}
 	}
 }

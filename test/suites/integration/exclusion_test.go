@@ -97,7 +97,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byEditOfApp(`env: [{name: A, value: ours, valueFrom: null}]`),
 			conflict: onDeployment(appField(`env[name="A"].valueFrom.fieldRef`), "kubectl-edit", byUpdate),
 			against:  appField(`env[name="A"].value`),
-			advice:   "set the spec to the live value",
+			advice:   "remove its entry from the Deployment's metadata.managedFields",
 		}),
 		Entry("a Service port with a changed number", exclusion{
 			spec:     "port: 8080, expose: NodePort",
@@ -113,7 +113,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=8080,protocol="UDP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
-			advice:   "For each field, take the field",
+			advice:   "remove its entry from the Service's metadata.managedFields",
 		}),
 	)
 
@@ -179,17 +179,17 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			By("switching to Abort and following the advice in the message")
 			write(ctx, "{image: registry.example/web:1, "+spec+"}")
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-				"For each field, remove the duplicates from the live list, keeping the entry that matches the spec, or ")))
+				"remove its entry from the Deployment's metadata.managedFields")))
 			if end != nil {
 				end(ctx)
 			} else {
-				patch(fmt.Sprintf(`[{"op": "remove", "path": "/spec/template/spec/containers/0/%s/1"}]`, list))
+				dropManager(ctx, "kubectl-edit", deploymentStub())
 			}
 			eventuallySynced(ctx)
 			expectNoFailures()
 		},
-		Entry("a duplicate port, removed by hand", "port: 8080", "ports", `{"containerPort": 8080, "name": "again"}`, `ports[containerPort=8080,protocol="TCP"]`, nil),
-		Entry("a duplicate variable, removed by hand", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, nil),
+		Entry("a duplicate port, whose owner's entry is removed", "port: 8080", "ports", `{"containerPort": 8080, "name": "again"}`, `ports[containerPort=8080,protocol="TCP"]`, nil),
+		Entry("a duplicate variable, whose owner's entry is removed", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, nil),
 		Entry("a duplicate variable, removed by kubectl application take", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, takeAll),
 	)
 })

@@ -38,7 +38,7 @@ var _ = Describe("A main container that another manager has renamed", func() {
 				haveConflicts(onDeployment(conflicting, "kubectl", byUpdate)),
 				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
 					`%s is owned by "kubectl" (Update), and excludes the desired .spec.template.spec.containers[name="app"]. `+
-						"For each field, take the field (kubectl application take)", conflicting))))
+						"To resolve this, first put every value of that manager", conflicting))))
 
 			end(ctx)
 			eventuallySynced(ctx)
