@@ -152,6 +152,7 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 }
 
 // addPodFailure adds to a status why pods of the Deployment are unavailable, if that is known, and marks a crash in its history.
+// It also warns about a failing release.
 func (r *Reconciler) addPodFailure(
 	ctx context.Context, app *v1alpha1.Application, mem *memory, derived *v1alpha1.ApplicationStatus, results []*outcome.Result,
 ) {
@@ -169,6 +170,7 @@ func (r *Reconciler) addPodFailure(
 	if mem.pods.HasCrashed() {
 		derived.History = mem.history.MarkCrash(deployment, r.Clock.Now())
 	}
+	r.Reporter.AnnouncePodsFailing(ctx, app, &mem.reported, deployment, derived.History, cause)
 }
 
 // reserveTimeToReport returns the context for all writes except that of the status. Its earlier deadline leaves time to

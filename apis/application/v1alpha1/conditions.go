@@ -64,6 +64,9 @@ const (
 	// ReasonClaimDropped: the operator removed the claims of a manager in --one-time-field-managers, because the spec has
 	// the same values. Only an Event reports this.
 	ReasonClaimDropped = "ClaimDropped"
+	// ReasonPodsFailing: the containers of a new revision cannot run, or its pods stopped serving soon after the rollout.
+	// Only an Event reports this, once for each revision.
+	ReasonPodsFailing = "PodsFailing"
 	// ReasonPaused: spec.paused keeps the operator from writing.
 	ReasonPaused = "Paused"
 

@@ -105,6 +105,7 @@ const (
 	KeyCondition = "condition"
 	KeyStatus    = "status"
 	KeyReason    = "reason"
+	KeyRevision  = "revision"  // of the Deployment
 	KeyConflicts = "conflicts" // conflicting fields and their managers
 	KeyManagers  = "managers"
 	KeyChanged   = "changed"  // fields that had another value

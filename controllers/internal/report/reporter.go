@@ -44,6 +44,7 @@ type Memory struct {
 	// field crashed it has rejected.
 	historyRejected, marksRejected release
 	announced                      *announcement
+	failure                        announcedFailure
 	progress                       metrics.Progress
 }
 

@@ -79,7 +79,7 @@ func (h *History) Observe(app *v1alpha1.Application, results []*outcome.Result, 
 // record adds the current revision of a Deployment if it has rolled out. It also drops the revisions that the Deployment
 // cannot have had: those of an earlier Deployment, and those that an etcd restore has undone.
 func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deployment, now time.Time) {
-	number, _ := strconv.ParseInt(deployment.Annotations[revisionAnnotation], 10, 64)
+	number := RevisionOf(deployment)
 	isForeign := func(r v1alpha1.Revision) bool {
 		isUndone := number > 0 && r.Number > number
 		return isUndone || r.Time.Before(&deployment.CreationTimestamp)
@@ -112,6 +112,12 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 	})
 }
 
+// RevisionOf returns the number of a Deployment's current revision, or 0 if it has none yet.
+func RevisionOf(deployment *appsv1.Deployment) int64 {
+	number, _ := strconv.ParseInt(deployment.Annotations[revisionAnnotation], 10, 64)
+	return number
+}
+
 // Markable returns the number of the revision that MarkCrash would mark, or 0. That is the current revision of the Deployment,
 // which may be nil, if it has rolled out recently, has no mark, and no pod of another revision is left to be the cause.
 func (h *History) Markable(deployment *appsv1.Deployment, now time.Time) int64 {
@@ -119,7 +125,7 @@ func (h *History) Markable(deployment *appsv1.Deployment, now time.Time) int64 {
 		return 0
 	}
 	last := h.revisions[len(h.revisions)-1]
-	isCurrent := strconv.FormatInt(last.Number, 10) == deployment.Annotations[revisionAnnotation]
+	isCurrent := last.Number == RevisionOf(deployment)
 	isRecent := now.Sub(last.Time.Time) <= crashWindow
 	hasOldPods := deployment.Status.Replicas > deployment.Status.UpdatedReplicas
 	if last.Crashed || !isCurrent || !isRecent || hasOldPods {

@@ -52,7 +52,9 @@ var _ = Describe("An Application whose image never becomes ready", suite.Core, f
 		_, err := env.Kubectl(ctx, "--namespace="+s.name, "rollout", "status", "deployment/web")
 		Expect(err).To(MatchError(ContainSubstring("exceeded its progress deadline")))
 		Expect(w.phases(ctx, s, "web")).To(HaveExactElements(v1alpha1.PhasePending, v1alpha1.PhaseFailed))
-		Eventually(s.events).WithContext(ctx).WithArguments("web").Should(ConsistOf("Warning ProgressDeadlineExceeded"))
+		Eventually(s.events).WithContext(ctx).WithArguments("web").Should(And(
+			ContainElement("Warning ProgressDeadlineExceeded"),
+			HaveEach(BeElementOf("Warning ProgressDeadlineExceeded", "Warning PodsFailing")))) // a slow machine has time for both
 
 		By("correcting the image")
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2")

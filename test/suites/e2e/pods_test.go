@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -11,12 +12,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/podlives"
 )
 
 var _ = Describe("The status of an Application whose pods fail", func() {
-	It("names the cause during and after a rollout, without becoming Stalled", func(ctx context.Context) {
+	It("names the cause without becoming Stalled, and only a failing release causes a Warning", func(ctx context.Context) {
 		s := newTestNamespace(ctx)
-		for _, name := range []string{"tag", "crash"} {
+		for _, name := range []string{"tag", "crash", "deleted"} {
 			s.apply(ctx, name, "image: '"+goodImage+"', replicas: 3")
 			s.expectReady(ctx, name)
 		}
@@ -40,6 +42,14 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		s.apply(ctx, "gate", podSpec("schedulingGates: [{name: example.com/queue}]"))
 		s.apply(ctx, "claim", podSpec("volumes: [{name: data, persistentVolumeClaim: {claimName: absent}}]"))
 
+		driver := podlives.Start(ctx, env.Client, s.name)
+		DeferCleanup(driver.Stop)
+		s.apply(ctx, "node", "image: '"+podlives.LostNode.Image("1")+"'")
+		s.apply(ctx, "probe", "image: '"+podlives.Unready.Image("1")+"'")
+		deleted, err := s.pods(ctx, "deleted")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(env.Client.Delete(ctx, &deleted[0])).To(Succeed())
+
 		pods, err := s.pods(ctx, "crash")
 		Expect(err).NotTo(HaveOccurred())
 		crashing := pods[0].DeepCopy()
@@ -55,6 +65,7 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		for name, cause := range map[string]string{
 			"tag": "container app cannot pull its image (ImagePullBackOff)", "large": "Unschedulable", "crash": "container app keeps exiting with exit code 3",
 			"gate": "scheduling gate example.com/queue holds them back", "claim": "PersistentVolumeClaim absent, which does not exist",
+			"node": "NodeNotReady", "probe": "fails its readiness or startup probe",
 			"recreate": "container app cannot pull its image", "no-surge": "container app cannot pull its image",
 		} {
 			Eventually(func() string { return s.application(ctx, name).Status.Message }).WithContext(ctx).Should(ContainSubstring(cause))
@@ -63,6 +74,21 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 
 		Expect(s.application(ctx, "crash").Status.History).To(ConsistOf(HaveField("Crashed", true)))
 		Expect(s.application(ctx, "tag").Status.History).To(ConsistOf(HaveField("Crashed", false)))
+
+		By("counting the Warnings after a restart of the operator")
+		const warning = "Warning " + v1alpha1.ReasonPodsFailing
+		for _, name := range []string{"tag", "crash"} {
+			Eventually(s.events).WithContext(ctx).WithArguments(name).Should(ContainElement(warning), name)
+		}
+		restartOperator(ctx)
+		waitForQuiet(ctx)
+		for name, want := range map[string]int{"tag": 1, "crash": 1, "large": 0, "gate": 0, "claim": 0, "node": 0, "probe": 0, "deleted": 0} {
+			events, err := s.events(ctx, name)
+			Expect(err).NotTo(HaveOccurred())
+			Expect(slices.DeleteFunc(events, func(event string) bool { return event != warning })).To(HaveLen(want), name)
+		}
+		Expect(s.kubectl(ctx, "events", "--for=appl/tag")).To(
+			ContainSubstring("Revision 2 of Deployment tag is failing: container app cannot pull its image"))
 
 		By("returning to the working ReplicaSet")
 		returned := time.Now().Truncate(time.Second)
