@@ -6666,8 +6666,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               phase:
-                description: 'phase summarizes the state: Pending, Running or Failed.
-                  The conditions have the details.'
+                description: |-
+                  phase summarizes the rollout of the live Deployment. Pending: the rollout has not finished, or pods are unavailable.
+                  Running: the Deployment has rolled out and its pods are available, although a conflict or a pause may hold the spec back.
+                  Failed: the rollout is stuck or the spec is invalid, although the pods of an earlier release may still serve.
+                  The condition Ready says whether the pods run the current spec.
                 enum:
                 - Pending
                 - Running

@@ -16,7 +16,10 @@ import (
 type ApplicationStatusApplyConfiguration struct {
 	// observedGeneration is the metadata.generation that this status describes. It is -1 until the operator first reports.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
-	// phase summarizes the state: Pending, Running or Failed. The conditions have the details.
+	// phase summarizes the rollout of the live Deployment. Pending: the rollout has not finished, or pods are unavailable.
+	// Running: the Deployment has rolled out and its pods are available, although a conflict or a pause may hold the spec back.
+	// Failed: the rollout is stuck or the spec is invalid, although the pods of an earlier release may still serve.
+	// The condition Ready says whether the pods run the current spec.
 	Phase *applicationv1alpha1.ApplicationPhase `json:"phase,omitempty"`
 	// message names the most important problem in one sentence, or says that there is none.
 	Message *string `json:"message,omitempty"`

@@ -27,9 +27,10 @@ func TestExcerptMatchesOnlyWholeLinesInOrder(t *testing.T) {
 	}
 }
 
-func TestReadmeShowsTheOwnersThatTheDemoChecks(t *testing.T) {
+func TestReadmeShowsTheOwnersAndThePatchThatTheDemoChecks(t *testing.T) {
 	g := NewWithT(t)
 	readme, err := os.ReadFile("../../../../README.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(string(readme)).To(ContainSubstring("$ kubectl " + shellJoin(ownersCommand) + "\n" + twoOwners))
+	g.Expect(string(readme)).To(ContainSubstring("--patch=" + shellQuote(removeEntry)))
 }

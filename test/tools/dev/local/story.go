@@ -38,6 +38,11 @@ const twoOwners = `…
 …
 `
 
+// removeEntry is the README's patch that removes the second entry of managedFields, provided that it is kubectl's.
+const removeEntry = `[
+  {"op": "test", "path": "/metadata/managedFields/1/manager", "value": "kubectl"},
+  {"op": "remove", "path": "/metadata/managedFields/1"}]`
+
 func showDeployment(ctx context.Context, t *terminal, i *installation) error {
 	t.say("1. An Application becomes a Deployment and a Service.")
 	if err := i.applySamples(ctx, t); err != nil {
@@ -117,9 +122,9 @@ func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 
 // showRelease removes kubectl's claim on the shared field. Otherwise the next edit of spec.replicas would conflict again.
 func showRelease(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("5. kubectl still shares the field. Removing its claim lets the next edit of the spec apply without a conflict.")
+	t.say("5. kubectl still shares the field. Removing its entry from managedFields lets the next edit of the spec apply without a conflict.")
 	if err := t.runAll(ctx,
-		[]string{"application", "take", sampleName, namespaceFlag, "--field=.spec.replicas", "--yes"},
+		[]string{"patch", deployment, "--namespace", sampleNamespace, "--type=json", "--patch=" + removeEntry},
 		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":2}}`},
 		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
 	); err != nil {

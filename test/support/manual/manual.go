@@ -1,0 +1,74 @@
+// Package manual reads the commands of the manual with the output that it shows for them, so that tests can run them.
+package manual
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// Command is a command of a console block.
+type Command struct {
+	// Script is the text after the prompt. It can have several lines.
+	Script string
+	// Shown is the output below the command.
+	Shown string
+}
+
+// root is the repository's directory, as seen from a suite.
+var root = filepath.Join("..", "..", "..")
+
+var (
+	consoleBlock = regexp.MustCompile("(?s)```console\n(.*?)```")
+	nextHeading  = regexp.MustCompile(`(?m)^##+ `)
+)
+
+// Commands returns the commands in the console blocks of one section, without those of its subsections. The page is a
+// path in the repository, and the heading includes its number signs.
+func Commands(page, heading string) ([]Command, error) {
+	text, err := os.ReadFile(filepath.Join(root, page))
+	if err != nil {
+		return nil, err
+	}
+	_, section, _ := strings.Cut("\n"+string(text), "\n"+heading+"\n")
+	section = nextHeading.Split(section, 2)[0]
+
+	var commands []Command
+	for _, block := range consoleBlock.FindAllStringSubmatch(section, -1) {
+		commands = append(commands, parse(block[1])...)
+	}
+	if len(commands) == 0 {
+		return nil, fmt.Errorf("%s has no command in a console block under the heading %q", page, heading)
+	}
+	return commands, nil
+}
+
+func parse(block string) []Command {
+	var commands []Command
+	for line := range strings.Lines(block) {
+		script, hasPrompt := strings.CutPrefix(line, "$ ")
+		last := len(commands) - 1
+		switch {
+		case hasPrompt:
+			commands = append(commands, Command{Script: script})
+		case last < 0:
+			// Text before the first prompt belongs to no command.
+		case continues(commands[last].Script):
+			commands[last].Script += line
+		default:
+			commands[last].Shown += line
+		}
+	}
+	for i := range commands {
+		commands[i].Script = strings.TrimSpace(commands[i].Script)
+	}
+	return commands
+}
+
+// continues reports whether a shell would read another line of a command.
+func continues(script string) bool {
+	hasOpenQuote := strings.Count(script, "'")%2 == 1
+	return hasOpenQuote || strings.HasSuffix(script, "\\\n") || strings.HasSuffix(script, "|\n")
+}
