@@ -474,7 +474,10 @@ type ApplicationStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// phase summarizes the state: Pending, Running or Failed. The conditions have the details.
+	// phase summarizes the rollout of the live Deployment. Pending: the rollout has not finished, or pods are unavailable.
+	// Running: the Deployment has rolled out and its pods are available, although a conflict or a pause may hold the spec back.
+	// Failed: the rollout is stuck or the spec is invalid, although the pods of an earlier release may still serve.
+	// The condition Ready says whether the pods run the current spec.
 	// +optional
 	Phase ApplicationPhase `json:"phase,omitempty"`
 
