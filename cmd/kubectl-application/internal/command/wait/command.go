@@ -66,8 +66,9 @@ the current generation is ignored.
 --rollback-on-failure rolls an Application back, without confirmation, if the pods of this release fail or time out. It never does so
 for a conflict, a route, a load balancer, a newer release, a revision that had rolled out before, or one that has rolled out and whose
 containers are not failing. It adds these rules, which --stable-for=0 turns off. "Most" means more than half of the desired replicas.
-  - The release passes once its pods have been ready, without a restart, for --stable-for. The default is a minute. Slow liveness or
-    readiness probes and preStop hooks prolong it, up to five minutes. An eviction begins the period again.
+  - The release passes once its pods have been ready, without a restart, for --stable-for. The default is a minute. A slow readiness probe
+    prolongs it, and so does a liveness probe with the termination grace period: to 90 seconds by default, and up to five minutes.
+    An eviction begins the period again.
   - It fails at once if most pods have lost their readiness or restarted three times, if most have been unready for a minute after
     they were ready, or at the third restart of a failing container whose pod has been ready or has displaced old pods.
   - --timeout ends the default period with success, unless a container is failing or most pods have lost their readiness or restarted
@@ -108,7 +109,7 @@ With --rollback-on-failure, the command also keeps watching when another field m
 	cmd.Flags().BoolVar(&o.rollbackOnFailure, "rollback-on-failure", false,
 		"If the pods of the release fail or time out, roll back, wait up to --timeout again for the old pods, and exit with 1.")
 	cmd.Flags().DurationVar(&o.stableFor, stableForFlag, 0,
-		"How long the new pods must have been ready without a restart. Default with --rollback-on-failure: 1m, or up to 5m for slow probes and preStop hooks; otherwise 0.")
+		"How long the new pods must have been ready without a restart. Default with --rollback-on-failure: 1m, or up to 5m for a liveness probe or a slow readiness probe; otherwise 0.")
 	cli.CompleteNothing(cmd, stableForFlag)
 	cmd.Flags().BoolVar(&o.awaitSync, "await-sync", false,
 		"First wait until the spec contains the values of --filename, for instance because Flux or Argo CD applies the file.")

@@ -31,8 +31,8 @@ type probeDelay struct {
 	// probe names the probe and its container, and effect says what a failure does.
 	probe, effect string
 	seconds       int64
-	// hookSeconds is the additional time for the container's preStop hook.
-	hookSeconds int64
+	// graceSeconds is the additional time in which the container may stop.
+	graceSeconds int64
 }
 
 // period returns StableFor. If that is the default, it is prolonged until every probe of the pods has had the chance to
@@ -49,14 +49,14 @@ func (t *Tracker) period(pods []*corev1.Pod) period {
 	}
 	var caveats []string
 	for _, delay := range delays {
-		total := delay.seconds + delay.hookSeconds
+		total := delay.seconds + delay.graceSeconds
 		if total > maxPeriodSeconds {
 			caveats = append(caveats, fmt.Sprintf("; %s was not awaited, because that takes --stable-for=%ds", delay.probe, total))
 		}
 		if delay.seconds > maxPeriodSeconds {
 			continue
 		}
-		// A hook may end early, so the longest period is worth waiting for if only the hook exceeds it.
+		// A container may stop early, so the longest period is worth waiting for if only the grace period exceeds it.
 		needed := time.Duration(min(total, maxPeriodSeconds)) * time.Second
 		if needed > p.length {
 			p.length = needed
@@ -76,10 +76,10 @@ func probeDelays(pod *corev1.PodSpec) []probeDelay {
 	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
 		if c.LivenessProbe != nil {
 			delays = append(delays, probeDelay{
-				probe:       "the liveness probe of container " + c.Name,
-				effect:      "restart it",
-				seconds:     int64(c.LivenessProbe.InitialDelaySeconds) + secondsToFail(c.LivenessProbe),
-				hookSeconds: preStopSeconds(pod, &c),
+				probe:        "the liveness probe of container " + c.Name,
+				effect:       "restart it",
+				seconds:      int64(c.LivenessProbe.InitialDelaySeconds) + secondsToFail(c.LivenessProbe),
+				graceSeconds: gracePeriodOf(pod, c.LivenessProbe),
 			})
 		}
 		if c.ReadinessProbe != nil {
@@ -102,19 +102,9 @@ func secondsToFail(probe *corev1.Probe) int64 {
 	return threshold*interval + marginSeconds
 }
 
-// preStopSeconds returns how long the preStop hook of a container can delay a restart by its liveness probe. The kubelet
-// reports the restart only when the next container runs.
-func preStopSeconds(pod *corev1.PodSpec, c *corev1.Container) int64 {
-	if c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
-		return 0
-	}
+// gracePeriodOf returns how long a container can go on running after its liveness probe has failed. A program that ignores
+// SIGTERM stays ready for all that time, and the kubelet reports the restart only when the next container runs.
+func gracePeriodOf(pod *corev1.PodSpec, liveness *corev1.Probe) int64 {
 	podGrace := ptr.Deref(pod.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
-	grace := ptr.Deref(c.LivenessProbe.TerminationGracePeriodSeconds, podGrace)
-	if grace <= marginSeconds {
-		return 0 // the margin covers the hook
-	}
-	if sleep := c.Lifecycle.PreStop.Sleep; sleep != nil {
-		return min(sleep.Seconds, grace)
-	}
-	return grace
+	return ptr.Deref(liveness.TerminationGracePeriodSeconds, podGrace)
 }

@@ -13,7 +13,6 @@ func TestDefaultPeriodIsTheLongestNeedWithinTheLimit(t *testing.T) {
 	const (
 		lateLiveness = "livenessProbe: {initialDelaySeconds: 30}"
 		sleep        = "lifecycle: {preStop: {sleep: {seconds: 45}}}"
-		drain        = "lifecycle: {preStop: {exec: {command: [drain]}}}"
 		rare         = "{periodSeconds: 60, failureThreshold: 5}"
 		liveness     = "the liveness probe of container app"
 	)
@@ -25,30 +24,28 @@ func TestDefaultPeriodIsTheLongestNeedWithinTheLimit(t *testing.T) {
 		caveats      []string
 	}{
 		"no probes":              {seconds: 60},
-		"default probes":         {app: "livenessProbe: {}, readinessProbe: {}", seconds: 60},
-		"a late liveness probe":  {app: lateLiveness, seconds: 90, reason: liveness},
+		"default probes":         {app: "livenessProbe: {}, readinessProbe: {}", seconds: 90, reason: liveness},
+		"only a readiness probe": {app: "readinessProbe: {}", seconds: 60},
+		"a late liveness probe":  {app: lateLiveness, seconds: 120, reason: liveness},
 		"a rare readiness probe": {app: "readinessProbe: {periodSeconds: 30}", seconds: 120, reason: "the readiness probe of container app"},
 		"a late readiness probe": {app: "readinessProbe: {initialDelaySeconds: 120}", seconds: 60},
-		"a sidecar at the limit": {sidecar: "livenessProbe: {initialDelaySeconds: 240}", seconds: 300, reason: "container side"},
+		"a sidecar at the limit": {sidecar: "livenessProbe: {initialDelaySeconds: 210}", seconds: 300, reason: "container side"},
 		"a sidecar over the limit": {
-			app: "livenessProbe: {initialDelaySeconds: 60}", sidecar: "livenessProbe: " + rare, seconds: 120, reason: liveness,
-			caveats: []string{"liveness probe of container side was not awaited, because that takes --stable-for=330s"},
+			app: "livenessProbe: {initialDelaySeconds: 60}", sidecar: "livenessProbe: " + rare, seconds: 150, reason: liveness,
+			caveats: []string{"liveness probe of container side was not awaited, because that takes --stable-for=360s"},
 		},
 		"two probes over the limit": {
 			app: "readinessProbe: " + rare, sidecar: "livenessProbe: " + rare, seconds: 60,
 			caveats: []string{"readiness probe of container app", "liveness probe of container side"},
 		},
-		"a sleep":                             {app: lateLiveness + ", " + sleep, grace: 60, seconds: 135, reason: liveness},
-		"a sleep beyond the grace period":     {app: lateLiveness + ", " + sleep, grace: 40, seconds: 130, reason: liveness},
-		"a hook of unknown length":            {app: lateLiveness + ", " + drain, grace: 60, seconds: 150, reason: liveness},
-		"a hook and the default grace period": {app: "livenessProbe: {}, " + drain, grace: 30, seconds: 60},
-		"a hook without a liveness probe":     {app: "readinessProbe: {}, " + drain, grace: 120, seconds: 60},
-		"a hook in another container":         {app: "livenessProbe: {}", sidecar: drain, grace: 120, seconds: 60},
+		"a long grace period":                          {app: "livenessProbe: {}", grace: 120, seconds: 180, reason: liveness},
+		"a hook that ends before the grace period":     {app: lateLiveness + ", " + sleep, grace: 60, seconds: 150, reason: liveness},
+		"a long grace period without a liveness probe": {app: "readinessProbe: {}, " + sleep, grace: 120, seconds: 60},
 		"a probe with a grace period of its own": {
-			app: "livenessProbe: {terminationGracePeriodSeconds: 50}, " + drain, grace: 3600, seconds: 110, reason: liveness,
+			app: "livenessProbe: {terminationGracePeriodSeconds: 50}", grace: 3600, seconds: 110, reason: liveness,
 		},
-		"only the hook over the limit": {
-			app: lateLiveness + ", " + drain, grace: 600, seconds: 300, reason: liveness, caveats: []string{"--stable-for=690s"},
+		"only the grace period over the limit": {
+			app: lateLiveness, grace: 600, seconds: 300, reason: liveness, caveats: []string{"--stable-for=690s"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

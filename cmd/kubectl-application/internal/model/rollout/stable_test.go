@@ -245,8 +245,8 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		}},
 
 		"a slow liveness probe": {reads: []read{
-			{0, []edit{ready(0), liveness(60)}, Pending, "ready for 2m0s, because the liveness probe of container side"},
-			{119, []edit{ready(0), liveness(60)}, Pending, ""}, {120, []edit{ready(0), liveness(60)}, Succeeded, ""},
+			{0, []edit{ready(0), liveness(60)}, Pending, "ready for 2m30s, because the liveness probe of container side"},
+			{149, []edit{ready(0), liveness(60)}, Pending, ""}, {150, []edit{ready(0), liveness(60)}, Succeeded, ""},
 		}},
 		"a liveness probe that takes over five minutes": {reads: []read{
 			{59, []edit{ready(0), liveness(241)}, Pending, "ready for 1m0s"}, {60, []edit{ready(0), liveness(241)}, Succeeded, "was not awaited"},

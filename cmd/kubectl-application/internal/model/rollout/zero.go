@@ -61,7 +61,8 @@ func (t *Tracker) recordStartFailure(o observation, pods []*corev1.Pod) {
 // whyNotRunning describes a pod that cannot start or keeps exiting. It returns "" for a slow start or a single exit.
 func whyNotRunning(pod *corev1.Pod, now time.Time) string {
 	for _, f := range podhealth.Inspect(pod, now) {
-		if f.Exit == nil && f.Failing {
+		// A probe that has not passed has no reason, and cannot be told from a slow start.
+		if f.Exit == nil && f.Failing && f.Reason != "" {
 			return fmt.Sprintf("pod %s: %s", pod.Name, f.Reason)
 		}
 		if f.Exit == nil || f.Container == nil || f.Container.Ready {
