@@ -310,6 +310,49 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:4"))
 	})
 
+	DescribeTable("refuses after kubectl rollout undo, shows both values, and prints a command for each",
+		func(ctx SpecContext, policy string, choice int, want string) {
+			releaseWorkingRevision(ctx, "{image: 'a:1', conflictPolicy: "+policy+"}")
+			releaseWorkingRevision(ctx, "{image: 'a:2', conflictPolicy: "+policy+"}")
+			kubectlSucceedsHere(ctx, "rollout", "undo", "deployment/web")
+			awaitConflicts(ctx)
+			awaitReplicaSet(ctx)
+
+			refused := plugin(ctx, "rollback", "web", "--yes")
+			Expect(refused.code).To(Equal(1))
+			Expect(refused.stderr).To(MatchRegexp(`is "a:1", .* the spec has "a:2"`))
+			commands := commandsIn(refused.stderr)
+			Expect(commands).To(HaveLen(2))
+			chosen := paste(ctx, commands[choice])
+			Expect(chosen.code).To(BeZero(), chosen.stderr)
+			for _, next := range commandsIn(chosen.stdout) {
+				Expect(paste(ctx, next).code).To(BeZero(), next)
+			}
+			awaitRollout(ctx)
+			Expect(theApplication(ctx).Spec.Image).To(Equal(want))
+			Expect(theContainer(ctx).Image).To(Equal(want))
+			expectNextRelease(ctx, "conflictPolicy: "+policy)
+		},
+		Entry("the first command keeps the running image under Abort", "Abort", 0, "a:1"),
+		Entry("the first command keeps the running image under Yield", "Yield", 0, "a:1"),
+		Entry("the second command deploys the spec's image", "Abort", 1, "a:2"),
+	)
+
+	It("prints the command that completes the spec if it has skipped a yielded image", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'a:1', conflictPolicy: Yield}")
+		releaseWorkingRevision(ctx, "{image: 'a:2', env: [{name: BUG, value: 'on'}], conflictPolicy: Yield}")
+		kubectlSucceedsHere(ctx, "rollout", "undo", "deployment/web")
+		awaitConflicts(ctx)
+		awaitReplicaSet(ctx)
+
+		commands := commandsIn(succeeds(ctx, "rollback", "web", "--to-revision=1", "--yes"))
+		keep := commands[len(commands)-1]
+		Expect(keep).To(HavePrefix("kubectl application keep web"))
+		Expect(paste(ctx, keep).code).To(BeZero())
+		Expect(theApplication(ctx).Spec).To(And(HaveField("Image", "a:1"), HaveField("Env", BeEmpty())))
+		expectNextRelease(ctx, "conflictPolicy: Yield")
+	})
+
 	It("skips fields that other managers own, and removes the shared ownership left by kubectl set", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, "{image: 'a:1'}")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")

@@ -3,6 +3,7 @@ package rollback
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -75,6 +76,9 @@ func (o *options) run(ctx context.Context, name string) error {
 	}
 	view := rollbackview.Printer{Out: o.factory.Out, ErrOut: o.factory.ErrOut, Target: o.factory.Target(c.Namespace), Redact: o.redact}
 	p, err := rollback.NewPlan(ctx, c, s, o.toRevision, view.Target)
+	if hotfix, isHotfix := errors.AsType[*rollback.HotfixError](err); isHotfix {
+		hotfix.Redact = o.redact
+	}
 	if err != nil {
 		return err
 	}

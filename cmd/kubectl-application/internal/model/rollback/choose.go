@@ -3,18 +3,15 @@ package rollback
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // request holds the inputs that the plans for all revisions share.
@@ -106,22 +103,6 @@ func (r *request) planForDefault() (*Plan, error) {
 	}
 	return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision that has worked, is not failing, and differs from the spec. "+
 		"To choose one with --to-revision, list the revisions:\n  %s", app.Name, HistoryCommand(r.target, app.Name))
-}
-
-// hotfixError returns an error if a plan has no steps only because other managers have overwritten fields of the spec.
-func (r *request) hotfixError(p *Plan) error {
-	conflicts, err := p.Conflicts(true)
-	conflicts = slices.DeleteFunc(conflicts, func(c Conflict) bool { return !c.LiveDiffers })
-	if err != nil || len(conflicts) == 0 {
-		return err
-	}
-	name, repeat := r.state.App.Name, ""
-	if p.skipsDesired {
-		repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.number)
-	}
-	return fmt.Errorf("cannot roll back Application %s: revision %d needs no change of the spec, but %s owns %s of the Deployment. "+
-		"To undo that change, take the conflicting fields%s:\n  %s",
-		name, p.number, words.Owners(conflicts[0].FieldConflict), printable.Text(conflicts[0].Field), repeat, TakeCommand(r.target, name, conflicts))
 }
 
 // isApplied reports whether the operator has applied the current generation.

@@ -118,9 +118,13 @@ func HistoryCommand(target shell.Target, name string) string {
 
 // TakeCommand returns the command that takes conflicting fields of an Application's Deployment.
 func TakeCommand(target shell.Target, name string, conflicts []Conflict) string {
-	take := []string{"application", "take", name, "--object=deployment"}
+	return fieldsCommand(target, "take", name, conflicts)
+}
+
+func fieldsCommand(target shell.Target, verb, name string, conflicts []Conflict) string {
+	args := []string{"application", verb, name, "--object=deployment"}
 	for _, conflict := range conflicts {
-		take = append(take, "--field="+conflict.Field)
+		args = append(args, "--field="+conflict.Field)
 	}
-	return target.Kubectl(take...)
+	return target.Kubectl(args...)
 }

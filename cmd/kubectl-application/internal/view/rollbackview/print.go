@@ -137,6 +137,9 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 		step, command = "take the conflicting fields"+repeat, rollback.TakeCommand(v.Target, name, conflicts)
 	}
 	fmt.Fprintf(v.Out, "Next, %s:\n  %s\n", step, command)
+	if keep := p.KeepYieldedCommand(v.Target); keep != "" {
+		fmt.Fprintf(v.Out, "The spec still differs from the revision in fields that are yielded. Put the revision's values into the spec:\n  %s\n", keep)
+	}
 	if p.KeepsHotfix {
 		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n",
 			v.Target.Kubectl("application", "take", name, "--shared"))
