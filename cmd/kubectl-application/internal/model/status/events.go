@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -33,6 +34,26 @@ func eventsOf(s *state.State) []Event {
 	}
 	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Or(b.Last.Compare(a.Last.Time), cmp.Compare(a.Object, b.Object)) })
 	return found[:min(len(found), maxEvents)]
+}
+
+// repeatLength is how much of a repeated message is shown again, in bytes.
+const repeatLength = 48
+
+// EventsAfter returns the Events for a view that has already shown some texts. It shortens each message that repeats one
+// of those texts or an earlier Event.
+func (r *Report) EventsAfter(shown []string) []Event {
+	shown = slices.Clone(shown)
+	events := slices.Clone(r.Events)
+	for i, event := range r.Events {
+		// The operator leaves out or cuts off the end of a long message.
+		text := strings.TrimSuffix(event.Message, "…")
+		isRepeated := slices.ContainsFunc(shown, func(earlier string) bool { return strings.Contains(earlier, text) })
+		if isRepeated && len(text) > repeatLength {
+			events[i].Message = printable.Bound(text, repeatLength) + " (as above)"
+		}
+		shown = append(shown, event.Message)
+	}
+	return events
 }
 
 func newEvent(event *corev1.Event) Event {

@@ -112,7 +112,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *status.Report, now time.T
 			return err
 		}
 	}
-	if err := writeEvents(out, terminal, r.Events, now); err != nil {
+	if err := writeEvents(out, terminal, r.EventsAfter([]string{why}), now); err != nil {
 		return err
 	}
 	return writeNext(out, terminal, r.Next)

@@ -3,6 +3,7 @@ package statusview
 import (
 	"bytes"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -99,5 +100,24 @@ func TestStatusOutputIsEscaped(t *testing.T) {
 		if shown := encode.EscapeLines(out.String()); shown != out.String() {
 			t.Errorf("%q: the output has unprintable characters:\n%s", odd, shown)
 		}
+	}
+}
+
+func TestRepeatedMessageIsPrintedInFullOnce(t *testing.T) {
+	const (
+		conflict = `Deployment web was not updated: .spec.replicas is owned by "kubectl" (Update, subresource scale)`
+		earlier  = `Deployment web was not updated: .spec.paused is owned by "kubectl-rollout" (Update). Resolve it`
+	)
+	r := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.NotSynced(v1alpha1.ReasonFieldConflict, conflict+". A warning")), nil)
+	r.Events = []status.Event{{Message: conflict}, {Message: conflict + ". A warning"}, {Message: earlier}, {Message: earlier}}
+	var out bytes.Buffer
+	if err := writeOne(&out, cli.Terminal{}, r, statustest.Now); err != nil {
+		t.Fatal(err)
+	}
+	if text := out.String(); strings.Count(text, conflict) != 1 || strings.Count(text, earlier) != 1 {
+		t.Errorf("each message should be printed in full once:\n%s", text)
+	}
+	if r.Events[0].Message != conflict {
+		t.Errorf("the report, which is also printed as JSON, has changed: %q", r.Events[0].Message)
 	}
 }
