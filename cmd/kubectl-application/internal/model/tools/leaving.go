@@ -31,6 +31,10 @@ var leaving = map[*Tool][]string{
 		adoptEveryRelease,
 		useExampleChart,
 		"Upgrade the release with those values, and this once with --take-ownership. " + changeNothingYet,
+		"Omit --atomic and --rollback-on-failure this once, and repeat the upgrade if it fails. " +
+			"A rollback to the old manifests can fail, or reset an autoscaler's replica count.",
+		`Helm 3 does not wait for an Application, so its --wait and --atomic no longer notice a bad release. After each later upgrade, ` +
+			`run "kubectl application wait", and "helm rollback" if that fails.`,
 		`"helm uninstall" still deletes them while the release's latest revision has their manifests, also after a "helm rollback". ` +
 			"It ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. Helm 4 can fail with a conflict even if they are unchanged, " +
