@@ -40,6 +40,8 @@ type Child struct {
 	// unyielded is Intent before its defaults have given way to other managers, or nil if that is unknown. The plan
 	// starts from it, because the operator may take over the fields of those managers first.
 	unyielded *ownership.Intent
+	// dryRunConflicts is nil unless WithDryRunConflicts has set it.
+	dryRunConflicts *[]string
 	// values caches a lookup of live values. It is valid while valuesOf equals Live.
 	values   func(fieldpath.Path) (any, bool)
 	valuesOf *unstructured.Unstructured

@@ -17,7 +17,7 @@ import (
 // Planned returns the operator's next action for the child; for a paused Application, the one after it is resumed.
 // Besides the conflicts that a comparison finds, the plan has those that only a rejected apply reveals.
 func (c *Child) Planned() (*together.Planned, error) {
-	planned, err := together.Plan(c.input())
+	planned, err := c.planAcrossVersions()
 	if err != nil || planned.Apply == nil || c.Live == nil || len(planned.Apply.Steps) == 0 {
 		return planned, err // without an apply, the API server has nothing to reject
 	}

@@ -42,7 +42,7 @@ func (s *Selection) Conflicts(child *Child) ([]ownership.FieldConflict, error) {
 	}
 	var named []fieldpath.Path
 	for _, text := range s.Fields[child.Object] {
-		if field, err := appobject.ParsePath(child.Object, text); err == nil {
+		if field, err := child.ParsePath(text); err == nil {
 			named = append(named, field)
 		}
 	}

@@ -12,7 +12,6 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -142,7 +141,7 @@ func finishRewrite(verb Verb, child *children.Child, rewrite *ownership.Rewrite,
 // parseField parses a field path from the command line. It rejects list indexes and the keys of list items, which a
 // manager cannot own separately.
 func parseField(child *children.Child, text string) (fieldpath.Path, error) {
-	path, err := appobject.ParsePath(child.Object, text)
+	path, err := child.ParsePath(text)
 	if err != nil {
 		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s",
 			err, words.DidYouMean(text, leaves(child.Intent.Fields())))

@@ -94,7 +94,7 @@ func CheckFields(s *state.State, selection *children.Selection) error {
 			if err != nil {
 				return err
 			}
-			if child.LiveAt(path) == nil && child.DesiredAt(path) == nil {
+			if child.LiveAt(path) == nil && child.DesiredAt(path) == nil && !child.IsOfOtherVersion(path) {
 				return refuse("%s has no field %s, and the spec does not set it%s",
 					child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(knownFields(child))))
 			}

@@ -169,6 +169,8 @@ func (t *taker) take(field ownership.FieldConflict) {
 		// Scaling to zero leaves no claim to take. The operator applies its count again once it owns the field.
 		t.rewrite.Add(fieldpath.NewSet(first.Path), operator, t.version(), now())
 		t.note(first.Path, []managedfields.Manager{managedfields.ScaledToZero})
+	case t.child.IsOfOtherVersion(first.Path):
+		// The operator applies this field under another path, so the other claim only has to end.
 	case first.Against == "" && !t.child.IsDesired(first.Path):
 		t.claimForRemoval(first.Path, from)
 	}

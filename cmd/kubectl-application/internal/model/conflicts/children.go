@@ -26,7 +26,7 @@ func (p *Prediction) AddChild(target shell.Target, outcome *operatorapply.Outcom
 		return
 	}
 	child, effect := outcome.Child, Blocked
-	isFirm := slices.ContainsFunc(outcome.Conflicts, ownership.Conflict.IsFirm)
+	isFirm := slices.ContainsFunc(outcome.Conflicts, child.CannotYield)
 	if child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield && !isFirm {
 		effect = Yielded
 	}

@@ -55,6 +55,8 @@ type Conflict struct {
 	Object  appobject.ID   `json:"-"`
 	Path    fieldpath.Path `json:"-"`
 	against fieldpath.Path
+	// IsOfOtherVersion is set if only the owner's API version has the field, so that neither value is known.
+	IsOfOtherVersion bool `json:"-"`
 	// isFirm is set if not even conflictPolicy Yield skips the field.
 	isFirm bool
 	// isRepeated is set if the live list has the item twice, which the spec cannot express.
@@ -118,9 +120,10 @@ func describe(child *children.Child, managed managedfields.Entries, field owners
 		Object:      child.Object,
 		Path:        first.Path,
 		against:     first.AgainstPath,
-		isFirm:      slices.ContainsFunc(field.Conflicts, ownership.Conflict.IsFirm),
+		isFirm:      slices.ContainsFunc(field.Conflicts, child.CannotYield),
 		isRepeated:  first.IsRepeated(),
 	}
+	conflict.IsOfOtherVersion = child.IsOfOtherVersion(conflict.Path)
 	conflict.Live, conflict.Desired = child.LiveAt(conflict.Path), child.DesiredAt(conflict.Path)
 	if conflict.Excludes != "" {
 		conflict.Desired = child.DesiredAt(conflict.against)

@@ -52,7 +52,7 @@ func (c *Conflict) effect(n int, isFirm bool) string {
 	case c.Kind == v1alpha1.Kind:
 		return fmt.Sprintf("%s: other managers have overwritten %s of the status", c.Reference(), words.Count(n, "field"))
 	case isFirm:
-		return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Yield cannot yield a whole container)",
+		return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Yield cannot yield a whole container, or a field of another API version)",
 			c.Reference(), words.Count(n, "conflict"))
 	case c.Policy == v1alpha1.ConflictYield:
 		return fmt.Sprintf("%s: the operator yields %s, and applies the rest (conflictPolicy Yield)", c.Reference(), words.Count(n, "field"))

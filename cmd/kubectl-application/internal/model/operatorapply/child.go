@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -87,7 +88,13 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 		if err != nil {
 			return nil, err
 		}
-		outcome, err := predict(ctx, c, child, attempt < maxAttempts)
+
+		// The status may be about another spec, so the dry run decides on conflicts at other API versions.
+		pinned := attempt < maxAttempts
+		outcome, err := predict(ctx, c, child.WithDryRunConflicts(nil), pinned)
+		if fields := conflictingFields(err); len(fields) > 0 {
+			outcome, err = predict(ctx, c, child.WithDryRunConflicts(fields), pinned)
+		}
 		switch {
 		case apierrors.IsConflict(err) && attempt < maxAttempts:
 			continue
@@ -98,6 +105,20 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 		}
 		return outcome, nil
 	}
+}
+
+// conflictingFields returns the fields of other managers for which the API server has rejected an apply.
+func conflictingFields(err error) (fields []string) {
+	var status apierrors.APIStatus
+	if !errors.As(err, &status) || status.Status().Details == nil {
+		return nil
+	}
+	for _, cause := range status.Status().Details.Causes {
+		if cause.Type == metav1.CauseTypeFieldManagerConflict {
+			fields = append(fields, cause.Field)
+		}
+	}
+	return fields
 }
 
 // predict makes one attempt of Child. If pinned is set, the dry run fails with a conflict if the child has changed
@@ -122,6 +143,9 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	switch {
 	case plan.Blocked && slices.ContainsFunc(plan.Conflicts, ownership.Conflict.IsFirm):
 		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is in conflict, which conflictPolicy Yield cannot yield"
+		return outcome, nil
+	case plan.Blocked && child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield:
+		outcome.Effect, outcome.Reason = LeftAlone, "updates are blocked by a conflict that conflictPolicy Yield cannot yield"
 		return outcome, nil
 	case plan.Blocked:
 		outcome.Effect, outcome.Reason = LeftAlone, "updates are blocked by conflicts, under conflictPolicy Abort"

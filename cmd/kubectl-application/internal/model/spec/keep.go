@@ -173,7 +173,7 @@ func (k *Kept) unsetShared(child *children.Child, selection *children.Selection,
 		return nil
 	}
 	for _, text := range selection.Fields[child.Object] {
-		path, err := appobject.ParsePath(child.Object, text)
+		path, err := child.ParsePath(text)
 		if err != nil {
 			return err
 		}

@@ -98,6 +98,8 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 	case change.Verb != claims.VerbTake:
 	case !change.Child.Object.IsChild():
 		after, then = words.Managers([]managedfields.Manager{managedfields.Applier(v1alpha1.FieldManagerStatus)}), "as the operator reports it"
+	case change.Child.IsOfOtherVersion(field.Path):
+		live, then = "<unknown>", "the spec's, by the operator's next apply"
 	default:
 		if after == nobody {
 			after = words.Managers([]managedfields.Manager{record.Operator}) + ", by its next apply"

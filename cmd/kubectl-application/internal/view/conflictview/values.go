@@ -15,6 +15,9 @@ import (
 
 // Values renders the desired and the live value. Two long values start shortly before their first difference.
 func Values(c *conflicts.Conflict) (desired, live string) {
+	if c.IsOfOtherVersion {
+		return "<unknown>", "<unknown>"
+	}
 	desired, live = formatDesired(c), formatValue(c.Live)
 	a, b := []rune(desired), []rune(live)
 	same := 0

@@ -68,9 +68,10 @@ func (o *report) yieldNote() string {
 	return ""
 }
 
-// values describes the live and the desired value of a conflicting field. It returns "" for a redacted field.
+// values describes the live and the desired value of a conflicting field. It returns "" if they are redacted or unknown.
 func (o *report) values(path fieldpath.Path, hide bool) string {
-	if hide && redact.Hides(path) {
+	isRedacted := hide && redact.Hides(path)
+	if isRedacted || o.Child.IsOfOtherVersion(path) {
 		return ""
 	}
 	return fmt.Sprintf(" is %s, desired %s",
