@@ -54,7 +54,8 @@ type Options struct {
 	// Preserve lists fields that are sent with their live values instead of the desired ones.
 	Preserve *fieldpath.Set
 	// DryRun sends one server-side dry run for each object instead of the writes. Apply and ApplySet check the whole configuration with
-	// it, Execute the first step.
+	// it, Execute the first step. It is implied if Applier.Client is the result of client.NewDryRunClient, but not if another
+	// wrapper encloses that client.
 	DryRun bool
 	// BeforeWrite is called before each request, and cancels it by returning an error. AfterWrite is called after it.
 	// For a migration or a deletion, the step has no fields and only names the object.
@@ -117,6 +118,7 @@ type Plan = planner.Plan
 // Apply makes the object match desired. Live is the current object; if it does not exist, pass nil or an empty object of its type. Neither
 // argument is modified. Without Options.Owner, it writes any existing object of that name.
 func (a *Applier) Apply(ctx context.Context, desired runtime.ApplyConfiguration, live client.Object, o Options) (Result, error) {
+	o.DryRun = a.isDryRun(o)
 	desired, marks := unmark(desired)
 	switch {
 	case len(o.Prune) > 0, o.Spare != nil:

@@ -22,6 +22,7 @@ const maxReplans = 3
 // Execute sends the steps of a plan. If the API server rejects one because of fields that the plan could not know about, Execute plans
 // again: fields of other managers become conflicts, and an unowned duplicate of a desired list item is replaced.
 func (a *Applier) Execute(ctx context.Context, plan *Plan, o Options) (Result, error) {
+	o.DryRun = a.isDryRun(o)
 	before := plan.Live
 	options := planner.Options{Types: a.types(), Yield: o.OnConflict == Yield}
 	for replans := 0; ; replans++ {

@@ -23,6 +23,7 @@ import (
 func (a *Applier) Migrate(
 	ctx context.Context, desired *ownership.Intent, live client.Object, o Options,
 ) (latest client.Object, dropped managedfields.Entries, err error) {
+	o.DryRun = a.isDryRun(o)
 	return a.migrate(ctx, desired, live, o, nil)
 }
 

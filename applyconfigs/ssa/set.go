@@ -57,6 +57,7 @@ func (a *Applier) ApplySet(ctx context.Context, owner client.Object, children []
 		return result, result.err()
 	}
 	o.Owner = owner
+	o.DryRun = a.isDryRun(o)
 	members := a.membersOf(owner, children)
 	for _, m := range members {
 		child, err := a.applyMember(ctx, owner, m, o)

@@ -44,6 +44,13 @@ func (c *Configuration) GetName() *string { return new(c.object.GetName()) }
 // GetNamespace returns the namespace of the object.
 func (c *Configuration) GetNamespace() *string { return new(c.object.GetNamespace()) }
 
+// WithNamespace sets the namespace of the object, and returns the receiver. controller-runtime's namespaced client calls
+// a method of this name, and ignores its result.
+func (c *Configuration) WithNamespace(namespace string) *Configuration {
+	c.object.SetNamespace(namespace)
+	return c
+}
+
 // GetKind returns the kind of the object.
 func (c *Configuration) GetKind() *string { return new(c.object.GetKind()) }
 
