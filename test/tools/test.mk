@@ -43,7 +43,7 @@ test-build: test-build-core
 UNIT := -short
 # The packages whose tests use several goroutines. Only these run with the race detector, because building the others
 # with it takes longer than testing them.
-CONCURRENT := controllers controllers/internal/metrics controllers/internal/queue cmd/application-operator $(addprefix cmd/kubectl-application/internal/,cli kube command/ui)
+CONCURRENT := controllers controllers/internal/metrics controllers/internal/queue cmd/application-operator $(addprefix cmd/kubectl-application/internal/,cli kube command/diff command/ui model/state)
 # The tools in the root module that test-unit covers. test-programs covers the rest of test/.
 UNIT_TOOLS := test/tools/check/crdcompat test/tools/generate/crdreference test/tools/generate/chart
 

@@ -88,19 +88,17 @@ func (c *Client) Reference(object *unstructured.Unstructured) string {
 
 // Types returns the API server's schemas for the group and version of a kind.
 func (c *Client) Types(kind schema.GroupVersionKind) (apimanagedfields.TypeConverter, error) {
-	if types, isKnown := c.types[kind.GroupVersion()]; isKnown {
+	return c.types.get(kind.GroupVersion(), func() (apimanagedfields.TypeConverter, error) {
+		server, err := c.discovery()
+		if err != nil {
+			return nil, err
+		}
+		types, err := openapi.NewTypeConverter(oneVersion{server.OpenAPIV3(), kind.GroupVersion()}, true)
+		if err != nil {
+			return nil, fmt.Errorf("reading the OpenAPI schema of %s: %w", kind.GroupVersion(), err)
+		}
 		return types, nil
-	}
-	server, err := c.discovery()
-	if err != nil {
-		return nil, err
-	}
-	types, err := openapi.NewTypeConverter(oneVersion{server.OpenAPIV3(), kind.GroupVersion()}, true)
-	if err != nil {
-		return nil, fmt.Errorf("reading the OpenAPI schema of %s: %w", kind.GroupVersion(), err)
-	}
-	c.types[kind.GroupVersion()] = types
-	return types, nil
+	})
 }
 
 // oneVersion is an OpenAPI client that exposes a single group version, because loading all schemas takes seconds.

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/discovery"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -37,7 +36,7 @@ type Client struct {
 	flags []string
 	// discovery returns the client that reads OpenAPI schemas, and types caches those schemas.
 	discovery func() (discovery.CachedDiscoveryInterface, error)
-	types     map[schema.GroupVersion]apimanagedfields.TypeConverter
+	types     *typeCache
 }
 
 // In returns a copy of the client for another namespace. Empty means all namespaces.
@@ -115,7 +114,7 @@ func (c *Client) read(ctx context.Context, gvk schema.GroupVersionKind, name str
 
 // NewClient returns a client without a cache. The flags choose the cluster and the user in the commands that its errors suggest.
 func NewClient(plain client.WithWatch, namespace string, flags []string, discover func() (discovery.CachedDiscoveryInterface, error)) *Client {
-	c := &Client{Namespace: namespace, flags: flags, discovery: discover, types: map[schema.GroupVersion]apimanagedfields.TypeConverter{}}
+	c := &Client{Namespace: namespace, flags: flags, discovery: discover, types: &typeCache{}}
 	c.WithWatch = c.withExplainedErrors(plain)
 	return c
 }

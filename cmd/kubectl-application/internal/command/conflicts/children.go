@@ -72,8 +72,9 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 	if err != nil {
 		return nil, err
 	}
+	readChild := state.NewChildReader(c, app, next)
 	for _, id := range children.Objects {
-		child, err := state.ReadChild(ctx, c, app, next, id)
+		child, err := readChild(ctx, id)
 		if err != nil {
 			return nil, err
 		}

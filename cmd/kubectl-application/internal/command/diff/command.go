@@ -14,12 +14,10 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/diffview"
 )
 
@@ -115,13 +113,13 @@ func (o *options) run(ctx context.Context, args []string) error {
 		schema, err := readSchema()
 		return err == nil && schema != nil && schema.Has(field)
 	}
-	for _, s := range subjects {
+	for s, predicted := range predictions(ctx, c, subjects) {
 		view.Warn(s)
 		if !s.App.DeletionTimestamp.IsZero() {
 			continue
 		}
-		outcomes, failure := operatorapply.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
-		if err := cmp.Or(view.Print(ctx, s, outcomes), failure); err != nil {
+		outcomes := predicted.Value
+		if err := cmp.Or(view.Print(ctx, s, outcomes), predicted.Err); err != nil {
 			return err
 		}
 		namespace := s.App.Namespace
@@ -143,32 +141,4 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return cli.Found()
 	}
 	return nil
-}
-
-// subjects returns the named Application as it is stored, or the files' Applications as they would be after an apply.
-func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*toolapply.AppliedFile, error) {
-	if len(args) > 0 {
-		app, application, err := c.Application(ctx, args[0])
-		return []*toolapply.AppliedFile{{App: app, Application: application}}, err
-	}
-	var subjects []*toolapply.AppliedFile
-	for _, file := range o.input.Names() {
-		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
-		if err != nil {
-			return nil, err
-		}
-		for _, skipped := range read.Skipped {
-			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, kube.ApplicationResource.Group)
-		}
-		for i := range read.Applications {
-			fromFile := &read.Applications[i]
-			fromFile.SetNamespace(c.Namespace)
-			s, err := toolapply.PredictApplication(ctx, c.In(fromFile.Namespace), fromFile.Content, fromFile.Origin, o.manager, o.serverSide)
-			if err != nil {
-				return nil, err
-			}
-			subjects = append(subjects, s)
-		}
-	}
-	return subjects, nil
 }

@@ -1,10 +1,6 @@
 package children
 
 import (
-	"errors"
-	"fmt"
-	"slices"
-
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -16,7 +12,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
@@ -45,37 +40,6 @@ type Child struct {
 	// values caches a lookup of live values. It is valid while valuesOf equals Live.
 	values   func(fieldpath.Path) (any, bool)
 	valuesOf *unstructured.Unstructured
-}
-
-// New builds the intent for one child of an Application. Live is nil if no object has the child's name.
-func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unstructured) (*Child, error) {
-	unyielded, err := DesiredIntent(app, object)
-	intent := unyielded
-	if err == nil && intent != nil {
-		intent, err = intent.YieldDefaults(AsObject(live))
-	}
-	if err != nil {
-		return nil, err
-	}
-	if intent == nil && live != nil && object.Row().IsOptional() && !metav1.IsControlledBy(live, app) {
-		live = nil // a user's object that happens to have the child's name
-	}
-	return &Child{Object: object, App: app, Intent: intent, Live: live, unyielded: unyielded}, nil
-}
-
-// DesiredIntent returns the operator's intent for a child, or nil if the spec does not ask for that child.
-func DesiredIntent(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, error) {
-	if !slices.Contains(Objects, object) {
-		return nil, fmt.Errorf("%s is not a child of an Application", object)
-	}
-	if row := object.Row(); row.IsOptional() && !row.Wanted(app) {
-		return nil, nil
-	}
-	intents, err := desired.Intents(appobject.TypesOf(object), app)
-	if invalid := (*partial.InvalidError)(nil); errors.As(err, &invalid) {
-		return nil, fmt.Errorf("the spec of Application %s is invalid, so the operator does not apply it: %w", app.Name, err)
-	}
-	return intents[object.GroupVersionKind().Kind], err
 }
 
 // Observe summarizes the state of the live child. The result is empty if the child does not exist, or its row in

@@ -54,6 +54,9 @@ func (c *Child) Plan() (*ssa.Plan, error) {
 	return cmp.Or(planned.Apply, &ssa.Plan{Difference: ownership.UpToDate()}), nil
 }
 
+// Plans has the result of Child.Plan for some children of one Application.
+type Plans map[appobject.ID]*ssa.Plan
+
 // Merged predicts the child after the operator's next apply, without server defaults. Conflicting fields keep their
 // live values. If no apply is possible even without those fields, it returns the intent alone.
 func (c *Child) Merged() (*unstructured.Unstructured, error) {

@@ -10,8 +10,9 @@ import (
 // owner reference if the Application has no UID, as when it comes from a file.
 func Configurations(app *v1alpha1.Application) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
+	want := DesiredOf(app)
 	for _, object := range Objects {
-		intent, err := DesiredIntent(app, object)
+		intent, err := want.Intent(object)
 		if err != nil {
 			return nil, err
 		}

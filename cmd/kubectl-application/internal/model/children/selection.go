@@ -7,6 +7,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
@@ -33,20 +34,26 @@ func (s *Selection) Includes(object appobject.ID) bool {
 
 // Conflicts returns the selected conflicts of a child, grouped by field.
 func (s *Selection) Conflicts(child *Child) ([]ownership.FieldConflict, error) {
-	if child.Intent == nil || child.Live == nil || child.SkipReason() != "" || !s.Includes(child.Object) {
+	if !child.IsManaged() || !s.Includes(child.Object) {
 		return nil, nil
 	}
 	plan, err := child.Plan()
 	if err != nil {
 		return nil, err
 	}
+	return s.ConflictsIn(child, plan), nil
+}
+
+// ConflictsIn is like Conflicts for a child that has been planned. It leaves the plan as it is.
+func (s *Selection) ConflictsIn(child *Child, plan *ssa.Plan) []ownership.FieldConflict {
 	var named []fieldpath.Path
 	for _, text := range s.Fields[child.Object] {
 		if field, err := child.ParsePath(text); err == nil {
 			named = append(named, field)
 		}
 	}
-	return ownership.GroupByField(slices.DeleteFunc(plan.Conflicts, func(c ownership.Conflict) bool { return !s.has(named, c) })), nil
+	selected := slices.DeleteFunc(slices.Clone(plan.Conflicts), func(c ownership.Conflict) bool { return !s.has(named, c) })
+	return ownership.GroupByField(selected)
 }
 
 func (s *Selection) has(named []fieldpath.Path, c ownership.Conflict) bool {

@@ -87,15 +87,27 @@ type Owner struct {
 // those of the status from the operator's report. An Application that is being deleted has none, because the operator
 // applies nothing for it.
 func Of(s *state.State) ([]Conflict, error) {
+	found, _, err := WithPlans(s)
+	return found, err
+}
+
+// WithPlans is like Of, and also returns the plans of the children that the operator manages.
+func WithPlans(s *state.State) ([]Conflict, children.Plans, error) {
 	if !s.App.DeletionTimestamp.IsZero() {
-		return nil, nil
+		return nil, nil, nil
 	}
 	var found []Conflict
+	plans := children.Plans{}
 	for _, child := range s.Children {
-		conflicting, err := (&children.Selection{}).Conflicts(child)
-		if err != nil {
-			return nil, fmt.Errorf("%s in namespace %s: %w", child.Reference(), s.App.Namespace, err)
+		if !child.IsManaged() {
+			continue
 		}
+		plan, err := child.Plan()
+		if err != nil {
+			return nil, nil, fmt.Errorf("%s in namespace %s: %w", child.Reference(), s.App.Namespace, err)
+		}
+		plans[child.Object] = plan
+		conflicting := (&children.Selection{}).ConflictsIn(child, plan)
 		var managed managedfields.Entries
 		if len(conflicting) > 0 {
 			managed, _ = managedfields.Parse(child.Live.GetManagedFields()) // needed only for timestamps, which are optional
@@ -104,7 +116,7 @@ func Of(s *state.State) ([]Conflict, error) {
 			found = append(found, describe(child, managed, field))
 		}
 	}
-	return append(found, reported(s)...), nil
+	return append(found, reported(s)...), plans, nil
 }
 
 func describe(child *children.Child, managed managedfields.Entries, field ownership.FieldConflict) Conflict {

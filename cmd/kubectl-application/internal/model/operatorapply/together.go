@@ -32,9 +32,10 @@ func Children(
 	ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application, application *unstructured.Unstructured,
 ) (outcomes []*Outcome, failure error) {
 	var all []candidate
+	readChild := state.NewChildReader(c, app, application)
 	for i, row := range desired.Table {
 		outcome, err := Child(ctx, c, func() (*children.Child, error) {
-			return state.ReadChild(ctx, c, app, application, children.Objects[i])
+			return readChild(ctx, children.Objects[i])
 		})
 		if outcome != nil || err != nil {
 			all = append(all, candidate{row: row, outcome: outcome, err: err})

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -22,14 +23,27 @@ import (
 // ReadDetails reads everything that the view of a single Application shows. It keeps the parts that can be read, and
 // reports an error only for pods and Events.
 func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
-	err := errors.Join(s.ReadPods(ctx, c), s.ReadEvents(ctx, c))
-	budgets, budgetsErr := ReadBudgets(ctx, c)
-	s.Budgets, s.BudgetsErr = budgets[s.App.Namespace], budgetsErr
+	// Each of the concurrent reads sets its own fields of the state.
+	var eventsErr error
+	var running sync.WaitGroup
+	running.Go(func() { eventsErr = s.ReadEvents(ctx, c) })
+	running.Go(func() { s.readBudgets(ctx, c) })
+	running.Go(func() { s.readAutoscaler(ctx, c) })
+	running.Go(func() { ReadEndpoints(ctx, c, s) })
+
+	// The Services depend on the ReplicaSets, and the pod Events on the pods.
+	podsErr := s.ReadPods(ctx, c)
 	s.ReadServices(ctx, c)
-	s.readAutoscaler(ctx, c)
 	s.readPodEvents(ctx, c)
-	ReadEndpoints(ctx, c, s)
-	return err
+
+	running.Wait()
+	return errors.Join(podsErr, eventsErr)
+}
+
+func (s *State) readBudgets(ctx context.Context, c *kube.Client) {
+	budgets, err := ReadBudgets(ctx, c)
+	s.Budgets = budgets[s.App.Namespace]
+	s.BudgetsErr = err
 }
 
 // readAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only

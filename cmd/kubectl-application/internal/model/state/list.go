@@ -81,11 +81,11 @@ func eachState(ctx context.Context, c *kube.Client, keep func(client.ObjectKey) 
 		if err != nil {
 			return err
 		}
-		app, _, err := decode.Unstructured(application)
+		app, unread, err := decode.Unstructured(application)
 		if err != nil {
 			return err
 		}
-		s, err := Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
+		s, err := of(application, app, unread, func(object appobject.ID) (*unstructured.Unstructured, error) {
 			if !object.Row().InUse(app) {
 				return nil, nil
 			}

@@ -60,28 +60,42 @@ func Read(ctx context.Context, c *kube.Client, name string) (*State, error) {
 	return Load(ctx, c, application)
 }
 
-// Load reads the children of an Application, which need not exist in the cluster, in the client's namespace. A child
+// Load reads the children of an Application together, in the client's namespace. The Application need not exist. A child
 // that cannot be read and an invalid spec are not errors: see State.Err and State.Invalid.
 func Load(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) (*State, error) {
-	return Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
+	app, unread, err := decode.Unstructured(application)
+	if err != nil {
+		return nil, err
+	}
+	named := slices.DeleteFunc(slices.Clone(children.Objects), func(object appobject.ID) bool { return hasUnknownName(object, unread) })
+	read := kube.Concurrently(named, func(object appobject.ID) (*unstructured.Unstructured, error) {
 		return readLive(ctx, c, application, object)
+	})
+	return of(application, app, unread, func(object appobject.ID) (*unstructured.Unstructured, error) {
+		result := read[slices.Index(named, object)]
+		return result.Value, result.Err
 	})
 }
 
-// ReadChild reads one child again, for a caller that retries. App is the typed form of application. The result may have
-// neither an intent nor a live object. It fails for an Application that was not read whole, whose intents would be incomplete.
-func ReadChild(
-	ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID,
-) (*children.Child, error) {
+// ChildReader reads one child again, for a caller that retries. The result may have neither an intent nor a live object.
+type ChildReader func(context.Context, appobject.ID) (*children.Child, error)
+
+// NewChildReader returns a reader for the children of an Application. App is the typed form of application. The reader
+// fails for an Application that was not read whole, whose intents would be incomplete.
+func NewChildReader(c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured) ChildReader {
 	_, unread, err := decode.Unstructured(application)
-	if err := errors.Join(err, kube.UnreadError(app, unread)); err != nil {
-		return nil, err
+	incomplete := errors.Join(err, kube.UnreadError(app, unread))
+	want := children.DesiredOf(app)
+	return func(ctx context.Context, object appobject.ID) (*children.Child, error) {
+		if incomplete != nil {
+			return nil, incomplete
+		}
+		live, err := readLive(ctx, c, application, object)
+		if err != nil && !isDispensable(err, want, object) {
+			return nil, err
+		}
+		return want.Child(object, live)
 	}
-	live, err := readLive(ctx, c, application, object)
-	if err != nil && !isDispensable(err, app, object) {
-		return nil, err
-	}
-	return children.New(app, object, live)
 }
 
 // readLive returns nil for a child that does not exist. A 404 from a proxy does not prove that, and stays an error.
@@ -95,8 +109,8 @@ func readLive(ctx context.Context, c *kube.Client, application *unstructured.Uns
 
 // isDispensable reports whether a failed read can be ignored: the spec does not ask for the child, and the user may not
 // read its kind.
-func isDispensable(err error, app *v1alpha1.Application, object appobject.ID) bool {
-	intent, invalid := children.DesiredIntent(app, object)
+func isDispensable(err error, want *children.Desired, object appobject.ID) bool {
+	intent, invalid := want.Intent(object)
 	return apierrors.IsForbidden(err) && intent == nil && invalid == nil
 }
 

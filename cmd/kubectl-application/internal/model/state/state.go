@@ -69,6 +69,14 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 	if err != nil {
 		return nil, err
 	}
+	return of(application, app, unread, live)
+}
+
+// of is like Of for an Application that has been decoded.
+func of(
+	application *unstructured.Unstructured, app *v1alpha1.Application, unread decode.Unread, live func(appobject.ID) (*unstructured.Unstructured, error),
+) (*State, error) {
+	want := children.DesiredOf(app)
 	s := &State{
 		App: app, Application: application, Incomplete: kube.UnreadError(app, unread), Unreadable: map[appobject.ID]error{},
 		HasUnknownFields: slices.ContainsFunc(unread, func(f decode.Field) bool { return f.Unknown }),
@@ -78,18 +86,18 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 		s.Invalid = s.Incomplete
 	}
 	for _, object := range children.Objects {
-		if object == appobject.Service && unread.Has("spec.serviceName") {
+		if hasUnknownName(object, unread) {
 			s.Unreadable[object] = s.Incomplete
 			continue
 		}
 		liveObject, err := live(object)
-		if err != nil && !isDispensable(err, app, object) {
+		if err != nil && !isDispensable(err, want, object) {
 			s.Unreadable[object] = err
 			continue
 		}
 		child := &children.Child{Object: object, App: app, Live: liveObject}
 		if !isMalformed {
-			switch planned, err := children.New(app, object, liveObject); {
+			switch planned, err := want.Child(object, liveObject); {
 			case errors.As(err, new(*partial.InvalidError)):
 				s.Invalid = err
 			case err != nil:
@@ -106,6 +114,11 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 		}
 	}
 	return s, nil
+}
+
+// hasUnknownName reports whether the field of the spec that names a child could not be read.
+func hasUnknownName(object appobject.ID, unread decode.Unread) bool {
+	return object == appobject.Service && unread.Has("spec.serviceName")
 }
 
 // Child returns the child with the given ID. The result may have neither an intent nor a live object.

@@ -73,7 +73,7 @@ func (r *Report) syncProblem(s *state.State) problem {
 		return problem{causeAwaitingOperator, state.Notice, "The operator has not reported on the current spec yet"}
 	}
 	for _, child := range s.Children {
-		if r.isBehind(child, s.Deployment) {
+		if r.isBehind(child, s.Deployment, nil) {
 			return behind(child)
 		}
 	}

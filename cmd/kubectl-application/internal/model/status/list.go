@@ -24,14 +24,14 @@ type List struct {
 // Add adds the report on an Application.
 func (l *List) Add(s *state.State) {
 	l.failed = s.JoinErr(l.failed)
-	conflicting, err := conflicts.Of(s)
+	conflicting, plans, err := conflicts.WithPlans(s)
 	if err != nil {
 		l.failed = errors.Join(l.failed, err)
 	}
 	if l.Redact {
 		conflicts.Redact(conflicting)
 	}
-	l.reports = append(l.reports, New(l.Target(s.App.Namespace), s, conflicting))
+	l.reports = append(l.reports, newReport(l.Target(s.App.Namespace), s, conflicting, plans))
 }
 
 // Reports returns the reports, problems first. The slice is never nil. The error names the children that could not be

@@ -74,6 +74,11 @@ type Report struct {
 
 // New returns the report on an Application that has the given conflicts.
 func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) *Report {
+	return newReport(target, s, conflicting, nil)
+}
+
+// newReport is like New, and reuses the plans from which the conflicts were taken.
+func newReport(target shell.Target, s *state.State, conflicting []conflicts.Conflict, plans children.Plans) *Report {
 	r := &Report{
 		Namespace: s.App.Namespace, Name: s.App.Name, Image: s.App.Spec.Image,
 		Phase: s.App.Status.Phase, Synced: state.OfSynced(s.App), Conflicts: conflicting, History: s.App.Status.History,
@@ -87,7 +92,7 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 		reportsSynced := synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation
 		isBlocked := len(conflicting) > 0 && ConflictsBlockSync(s.App)
 		r.InSync = reportsSynced && s.App.DeletionTimestamp.IsZero() && !isBlocked &&
-			!slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
+			!slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment, plans) })
 	}
 	sync := r.syncProblem(s)
 	r.SyncedSeverity = max(state.Healthy, sync.severity)
@@ -193,7 +198,7 @@ func ConflictsBlockSync(app *v1alpha1.Application) bool {
 
 // isBehind reports whether a desired child is missing or still needs an apply. It checks the live object, because the
 // status is stale if the operator is down.
-func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) bool {
+func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment, plans children.Plans) bool {
 	switch {
 	case child.Intent == nil:
 		return false
@@ -202,7 +207,11 @@ func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) 
 	case r.Synced != v1alpha1.ReasonSynced, r.hasUnknownFields:
 		return false // the difference may come from other managers, a policy or unknown spec fields
 	}
-	plan, err := child.DuringRollout(deployment).Plan()
+	during := child.DuringRollout(deployment)
+	if plan := plans[child.Object]; plan != nil && during.Intent == child.Intent {
+		return len(plan.Steps) > 0
+	}
+	plan, err := during.Plan()
 	return err != nil || len(plan.Steps) > 0
 }
 

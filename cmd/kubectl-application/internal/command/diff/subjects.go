@@ -1,0 +1,87 @@
+package diff
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+)
+
+// subjects returns the named Application as it is stored, or the files' Applications as they would be after an apply.
+func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*toolapply.AppliedFile, error) {
+	if len(args) > 0 {
+		app, application, err := c.Application(ctx, args[0])
+		return []*toolapply.AppliedFile{{App: app, Application: application}}, err
+	}
+
+	// Predict the Applications of all files together.
+	files, readErr := o.readFiles()
+	var applications []*manifest.Application
+	for _, file := range files {
+		for i := range file.Applications {
+			file.Applications[i].SetNamespace(c.Namespace)
+			applications = append(applications, &file.Applications[i])
+		}
+	}
+	applied := kube.Concurrently(applications, func(a *manifest.Application) (*toolapply.AppliedFile, error) {
+		return toolapply.PredictApplication(ctx, c.In(a.Namespace), a.Content, a.Origin, o.manager, o.serverSide)
+	})
+
+	// Report in the order of the files, up to the first error.
+	var subjects []*toolapply.AppliedFile
+	for _, file := range files {
+		for _, skipped := range file.Skipped {
+			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, kube.ApplicationResource.Group)
+		}
+		for range file.Applications {
+			result := applied[len(subjects)]
+			if result.Err != nil {
+				return nil, result.Err
+			}
+			subjects = append(subjects, result.Value)
+		}
+	}
+	return subjects, readErr
+}
+
+// readFiles returns the content of the files before the first one that cannot be read, and the error of that one.
+func (o *options) readFiles() (files []*manifest.Result, err error) {
+	for _, name := range o.input.Names() {
+		file, err := o.input.Read(name, o.factory.In, o.factory.ChosenNamespace())
+		if err != nil {
+			return files, err
+		}
+		files = append(files, file)
+	}
+	return files, nil
+}
+
+// batchSize bounds how many Applications have their children in memory.
+const batchSize = 16
+
+// prediction is the result of operatorapply.Children, whose outcomes are valid despite an error.
+type prediction = kube.Result[[]*operatorapply.Outcome]
+
+// predictions yields each subject with the prediction for its children, in order. An Application that is being deleted has none.
+func predictions(ctx context.Context, c *kube.Client, subjects []*toolapply.AppliedFile) iter.Seq2[*toolapply.AppliedFile, prediction] {
+	predict := func(s *toolapply.AppliedFile) ([]*operatorapply.Outcome, error) {
+		if !s.App.DeletionTimestamp.IsZero() {
+			return nil, nil
+		}
+		return operatorapply.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
+	}
+	return func(yield func(*toolapply.AppliedFile, prediction) bool) {
+		for batch := range slices.Chunk(subjects, batchSize) {
+			for i, predicted := range kube.Concurrently(batch, predict) {
+				if !yield(batch[i], predicted) {
+					return
+				}
+			}
+		}
+	}
+}
