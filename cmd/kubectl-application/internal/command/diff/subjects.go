@@ -28,25 +28,37 @@ func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) (
 			applications = append(applications, &file.Applications[i])
 		}
 	}
-	applied := kube.Concurrently(applications, func(a *manifest.Application) (*toolapply.AppliedFile, error) {
+	subjects, err := upToFirstError(applications, func(a *manifest.Application) (*toolapply.AppliedFile, error) {
 		return toolapply.PredictApplication(ctx, c.In(a.Namespace), a.Content, a.Origin, o.manager, o.serverSide)
 	})
 
-	// Report in the order of the files, up to the first error.
-	var subjects []*toolapply.AppliedFile
+	// Name the skipped objects of the files, up to the file with the first error.
+	count := 0
 	for _, file := range files {
 		for _, skipped := range file.Skipped {
 			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, kube.ApplicationResource.Group)
 		}
-		for range file.Applications {
-			result := applied[len(subjects)]
-			if result.Err != nil {
-				return nil, result.Err
-			}
-			subjects = append(subjects, result.Value)
+		count += len(file.Applications)
+		if count > len(subjects) {
+			return nil, err
 		}
 	}
 	return subjects, readErr
+}
+
+// upToFirstError calls read concurrently, in batches, and returns the values before the first error. The first input is read
+// alone, so that an expired login or an unreachable cluster fails only once.
+func upToFirstError[In, Out any](inputs []In, read func(In) (Out, error)) (values []Out, err error) {
+	for size := 1; len(values) < len(inputs); size = batchSize {
+		rest := inputs[len(values):]
+		for _, result := range kube.Concurrently(rest[:min(size, len(rest))], read) {
+			if result.Err != nil {
+				return values, result.Err
+			}
+			values = append(values, result.Value)
+		}
+	}
+	return values, nil
 }
 
 // readFiles returns the content of the files before the first one that cannot be read, and the error of that one.
@@ -61,7 +73,7 @@ func (o *options) readFiles() (files []*manifest.Result, err error) {
 	return files, nil
 }
 
-// batchSize bounds how many Applications have their children in memory.
+// batchSize bounds how many Applications have their children in memory, and how many are read after an error.
 const batchSize = 16
 
 // prediction is the result of operatorapply.Children, whose outcomes are valid despite an error.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -60,4 +61,29 @@ func TestPredictionsKeepTheOrderOfTheFileAndStayWithinOneBatch(t *testing.T) {
 			t.Errorf("got %d results for %d Applications", n, len(subjects))
 		}
 	})
+}
+
+func TestNoBatchIsReadAfterAnError(t *testing.T) {
+	inputs := make([]int, 3*batchSize)
+	for i := range inputs {
+		inputs[i] = i
+	}
+	for name, c := range map[string]struct{ firstFailure, wantReads int }{
+		"an expired login":       {firstFailure: 0, wantReads: 1},
+		"an invalid Application": {firstFailure: 3, wantReads: 1 + batchSize},
+		"no error":               {firstFailure: len(inputs), wantReads: len(inputs)},
+	} {
+		var reads atomic.Int32
+		values, err := upToFirstError(inputs, func(n int) (int, error) {
+			reads.Add(1)
+			if n >= c.firstFailure {
+				return 0, errors.New("failed")
+			}
+			return n, nil
+		})
+		hasFailure := c.firstFailure < len(inputs)
+		if !slices.Equal(values, inputs[:c.firstFailure]) || (err != nil) != hasFailure || int(reads.Load()) != c.wantReads {
+			t.Errorf("%s: got %v and the error %v after %d reads", name, values, err, reads.Load())
+		}
+	}
 }
