@@ -150,7 +150,7 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 func requiredFields(deployment *appsv1.Deployment, app *v1alpha1.Application) []string {
 	var fields []string
 	if !equality.Semantic.DeepEqual(deployment.Spec.Selector, app.Selector()) {
-		selector, _ := json.Marshal(deployment.Spec.Selector) // a selector has only strings
+		selector, _ := json.Marshal(deployment.Spec.Selector) //nolint:errchkjson // a selector has only strings
 		fields = append(fields, fmt.Sprintf("spec.selector to %s", selector))
 	}
 	containers := otherContainers(deployment, app)

@@ -46,9 +46,13 @@ var _ = Describe("A conflict with a manager that has patched the autoscaler as a
 			}
 			isBlocked := policy == "Abort" || field == target
 			Expect(strings.Contains(plugin(ctx, "conflicts", "web").stdout, "updates are blocked")).To(Equal(isBlocked))
+			wantCode := 0
+			if isBlocked {
+				wantCode = 1
+			}
 			for _, command := range [][]string{{"status", "web"}, {"wait", "web", "--stable-for=0", "--rollback-on-failure", "--timeout=1m"}} {
 				r := plugin(ctx, command...)
-				Expect(r.code == 1).To(Equal(isBlocked), "%s: exit code %d", command[0], r.code)
+				Expect(r.code).To(Equal(wantCode), command[0])
 				Expect(r.stdout + r.stderr).To(ContainSubstring(".spec." + field))
 			}
 
