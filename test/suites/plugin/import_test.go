@@ -491,26 +491,6 @@ $`
 		Expect(applications.Items).To(ConsistOf(HaveField("Name", "a"), HaveField("Name", "b"), HaveField("Name", "c")))
 	})
 
-	It("prints the output that the README shows", func(ctx SpecContext) {
-		readme, err := os.ReadFile("../../../README.md")
-		Expect(err).NotTo(HaveOccurred())
-		_, section, found := strings.Cut(string(readme), "\n## Adopt an existing Deployment\n")
-		Expect(found).To(BeTrue())
-		_, section, _ = strings.Cut(section, "```console\n")
-		section, _, _ = strings.Cut(section, "```")
-		printed := ""
-		for line := range strings.Lines(section) {
-			if command, found := strings.CutPrefix(line, "$ "); found {
-				r := paste(ctx, strings.TrimSpace(command)+" --namespace="+namespace)
-				Expect(r.code).To(BeZero(), r.stderr)
-				printed = r.stderr
-			} else if line != "…\n" {
-				Expect(printed).To(ContainSubstring(line))
-			}
-		}
-		Expect(printed).NotTo(BeEmpty())
-	})
-
 	It("converts a file without access to a cluster", func(ctx SpecContext) {
 		r := kubectl(ctx, shop, "application", "import", "--filename=-", "--kubeconfig=/dev/null")
 		Expect(r.code).To(BeZero(), r.stderr)

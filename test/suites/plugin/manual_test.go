@@ -1,0 +1,121 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/manual"
+)
+
+var _ = Describe("The commands of the manual print the output that it shows", withControllers, func() {
+	const (
+		working = "{image: 'shop:1.0', replicas: 2}"
+		broken  = "{image: '" + cluster.BrokenImage + ":2', replicas: 2, progressDeadlineSeconds: %d}"
+	)
+	// Each of these prepares the cluster, and returns the content of app.yaml.
+	nothing := func(context.Context) string { return "" }
+	sample := func(ctx context.Context) string {
+		releaseWorkingRevision(ctx, "{image: 'nginxinc/nginx-unprivileged:1.29', replicas: 3, port: 8080, expose: ClusterIP}")
+		return ""
+	}
+	scaled := func(ctx context.Context) string {
+		sample(ctx)
+		mustKubectl(ctx, "scale", "deployment/web", "--replicas=5")
+		return ""
+	}
+	hotfix := func(ctx context.Context) string {
+		releaseWorkingRevision(ctx, working)
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=shop:1.0.1")
+		awaitConflicts(ctx)
+		return ""
+	}
+	sharedCount := func(ctx context.Context) string {
+		scaled(ctx)
+		givenSynced(ctx, "{image: 'nginxinc/nginx-unprivileged:1.29', replicas: 5}")
+		return ""
+	}
+	nextRelease := func(spec string) func(context.Context) string {
+		return func(ctx context.Context) string {
+			applyFile(ctx, clientSide, working)
+			awaitRollout(ctx)
+			awaitHistory(ctx)
+			return manifest(spec)
+		}
+	}
+	failingRelease := func(ctx context.Context) string {
+		releaseWorkingRevision(ctx, working)
+		applySpec(ctx, fmt.Sprintf(broken, 600))
+		return ""
+	}
+	editedChart := func(ctx context.Context) string {
+		rendered := "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, labels: {app.kubernetes.io/managed-by: Helm}, " +
+			"annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: " + namespace + "}}, data: {level: info}}"
+		Expect(env.ApplyYAML(ctx, "helm", namespace, rendered)).To(Succeed())
+		mustKubectl(ctx, "patch", "configmap/settings", "--field-manager=kubectl-edit", "--patch=data: {level: debug}")
+		return rendered
+	}
+
+	DescribeTable("in",
+		func(ctx SpecContext, page, heading string, prepare func(context.Context) string) {
+			commands, err := manual.Commands(page, heading)
+			Expect(err).NotTo(HaveOccurred())
+			folder := GinkgoT().TempDir()
+			Expect(os.WriteFile(filepath.Join(folder, "app.yaml"), []byte(prepare(ctx)), 0o600)).To(Succeed())
+			for _, command := range commands {
+				expectShownOutput(ctx, folder, command)
+			}
+		},
+		Entry("the README's tour", "README.md", "## A five-minute tour", sample),
+		Entry("the README's adoption", "README.md", "## Adopt an existing Deployment", nothing),
+		Entry("the API's status", "apis/README.md", "## The status", scaled),
+		Entry("the plugin's README", "cmd/kubectl-application/README.md", "# kubectl application", sharedCount),
+		Entry("Conflicts", "deploy/docs/conflicts.md", "# Conflicts", hotfix),
+		Entry("the preview of a release", "deploy/docs/release.md", "# Release", nextRelease("{image: 'shop:1.1', replicas: 2}")),
+		Entry("the job that rolls back", "deploy/docs/release.md", "### When wait rolls back", nextRelease(fmt.Sprintf(broken, 3))),
+		Entry("Troubleshooting", "deploy/docs/troubleshooting.md", "# Troubleshooting", failingRelease),
+		Entry("the check of a Helm upgrade", "deploy/docs/helm-upgrade.md", "# Check a Helm upgrade", editedChart),
+	)
+
+	// The journey in the e2e suite runs the whole section.
+	It("in the two lists of the section With kubectl alone", func(ctx SpecContext) {
+		commands, err := manual.Commands("deploy/docs/conflicts.md", "## With kubectl alone")
+		Expect(err).NotTo(HaveOccurred())
+		hotfix(ctx)
+		for _, list := range commands[:2] {
+			list.Shown = regexp.MustCompile(`(?m)^\d+ `).ReplaceAllString(list.Shown, "… ") // the indexes change
+			expectShownOutput(ctx, ".", list)
+		}
+	})
+})
+
+// expectShownOutput runs a command of the manual in the spec's namespace. It repeats a report until the operator has caught up.
+func expectShownOutput(ctx context.Context, folder string, command manual.Command) {
+	GinkgoHelper()
+	if strings.HasPrefix(command.Script, "kubectl application ui") {
+		return // it runs until it is interrupted
+	}
+
+	// The last --namespace wins, and app.yaml stands in for the manifests that Helm renders.
+	prelude := fmt.Sprintf("cd '%s'\n"+`kubectl() { command kubectl "$@" --namespace=%s 2>&1; }; helm() { cat app.yaml; }`+"\n", folder, namespace)
+	missingLines := func() []string {
+		r := pasteWithInput(ctx, prelude+command.Script, "")
+		if command.Shown == "" {
+			Expect(r.code).To(BeZero(), r.stdout)
+		}
+		return command.Missing(strings.ReplaceAll(r.stdout, namespace, "shop"))
+	}
+	if strings.HasPrefix(command.Script, "kubectl get") || strings.HasPrefix(command.Script, "kubectl application status") {
+		Eventually(ctx, missingLines).WithPolling(time.Second).Should(BeEmpty(), command.Script)
+		return
+	}
+	Expect(missingLines()).To(BeEmpty(), command.Script)
+}

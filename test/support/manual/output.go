@@ -1,0 +1,30 @@
+package manual
+
+import (
+	"regexp"
+	"strings"
+)
+
+// varying matches the parts of an output that differ between runs: ages, the generated suffixes of the names of
+// ReplicaSets and pods, and addresses.
+var varying = regexp.MustCompile(`\b\d+[smhd](\d+[smh])?\b|-[bcdf4-9]{6,10}\b(-[a-z0-9]{5}\b)?|\b\d+(\.\d+){3}\b`)
+
+// Missing returns the shown lines that the real output lacks. An ellipsis stands for any text, and ages, generated
+// names, addresses and column widths may differ.
+func (c Command) Missing(output string) (missing []string) {
+	var printed strings.Builder
+	for line := range strings.Lines(output) {
+		printed.WriteString(normalize(line) + "\n")
+	}
+	for line := range strings.Lines(c.Shown) {
+		pattern := strings.ReplaceAll(regexp.QuoteMeta(normalize(line)), "…", ".*")
+		if pattern != "" && !regexp.MustCompile("(?m)^"+pattern+"$").MatchString(printed.String()) {
+			missing = append(missing, strings.TrimSpace(line))
+		}
+	}
+	return missing
+}
+
+func normalize(line string) string {
+	return varying.ReplaceAllString(strings.Join(strings.Fields(line), " "), "*")
+}
