@@ -381,7 +381,7 @@ type ApplicationSpec struct {
 	// conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
 	// with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
 	// Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
-	// its owner releases it. Even with Yield, the Deployment is not updated if an old container would have to stay in
+	// its owner gives it up. Even with Yield, the Deployment is not updated if an old container would have to stay in
 	// place of a new one. With either policy, status.conflicts lists the fields.
 	// +optional
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
@@ -481,7 +481,7 @@ type ApplicationStatus struct {
 	// +optional
 	Phase ApplicationPhase `json:"phase,omitempty"`
 
-	// message names the most important problem in one sentence, or says that there is none.
+	// message describes the most important problem, in one or more sentences, or says that there is none.
 	// +optional
 	Message string `json:"message,omitempty"`
 

@@ -148,7 +148,7 @@ type ApplicationSpecApplyConfiguration struct {
 	// conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
 	// with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
 	// Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
-	// its owner releases it. Even with Yield, the Deployment is not updated if an old container would have to stay in
+	// its owner gives it up. Even with Yield, the Deployment is not updated if an old container would have to stay in
 	// place of a new one. With either policy, status.conflicts lists the fields.
 	ConflictPolicy *applicationv1alpha1.ConflictPolicy `json:"conflictPolicy,omitempty"`
 	// deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.

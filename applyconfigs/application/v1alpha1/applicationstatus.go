@@ -21,7 +21,7 @@ type ApplicationStatusApplyConfiguration struct {
 	// Failed: the rollout is stuck or the spec is invalid, although the pods of an earlier release may still serve.
 	// The condition Ready says whether the pods run the current spec.
 	Phase *applicationv1alpha1.ApplicationPhase `json:"phase,omitempty"`
-	// message names the most important problem in one sentence, or says that there is none.
+	// message describes the most important problem, in one or more sentences, or says that there is none.
 	Message *string `json:"message,omitempty"`
 	// selector selects the pods, in the format of the scale subresource, which autoscalers read.
 	Selector *string `json:"selector,omitempty"`

@@ -1541,7 +1541,7 @@ spec:
                   conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
                   with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
                   Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
-                  its owner releases it. Even with Yield, the Deployment is not updated if an old container would have to stay in
+                  its owner gives it up. Even with Yield, the Deployment is not updated if an old container would have to stay in
                   place of a new one. With either policy, status.conflicts lists the fields.
                 nullable: true
                 type: string
@@ -6644,8 +6644,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
-                description: message names the most important problem in one sentence,
-                  or says that there is none.
+                description: message describes the most important problem, in one
+                  or more sentences, or says that there is none.
                 type: string
               mutationDigest:
                 description: |-
