@@ -13,6 +13,9 @@ import (
 // maxLines is the length at which a page of the manual should be split. Code blocks do not count.
 const maxLines = 200
 
+// changelog grows with each release, so maxLines does not apply to it.
+const changelog = "deploy/CHANGELOG.md"
+
 // pages returns the text of each Markdown file, by its path in the repository.
 func pages(t *testing.T) map[string]string {
 	t.Helper()
@@ -45,7 +48,7 @@ func TestManualPagesAreShortListedAndHaveValidLinks(t *testing.T) {
 	front := texts["README.md"]
 	for path, content := range texts {
 		texts[path], anchors[path] = prose(content)
-		if lines := strings.Count(texts[path], "\n"); lines > maxLines {
+		if lines := strings.Count(texts[path], "\n"); lines > maxLines && path != changelog {
 			t.Errorf("%s has %d lines outside code blocks", path, lines)
 		}
 		if strings.HasPrefix(path, "deploy/docs/") && !strings.Contains(front, "("+path+")") {

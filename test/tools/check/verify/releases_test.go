@@ -1,37 +1,51 @@
 package verify
 
 import (
-	"os"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
 
-var releaseHeading = regexp.MustCompile(`(?m)^## .*$`)
+var (
+	versionHeading = regexp.MustCompile(`(?m)^## .*$`)
 
-// The manual describes today's product. Only two pages and the changelog's headings tell releases apart.
-func TestOnlyThePagesAboutOlderReleasesNameAReleasedCommit(t *testing.T) {
-	allowed := []string{"deploy/docs/downgrade.md", "deploy/docs/older-releases.md"}
-	releases, err := os.ReadDir(filepath.Join(root, "test/tools/check/api/testdata"))
-	releases = slices.DeleteFunc(releases, func(entry os.DirEntry) bool { return !entry.IsDir() })
-	if err != nil || len(releases) == 0 {
-		t.Fatalf("no recorded releases: %v", err)
-	}
-	for path, text := range pages(t) {
-		if slices.Contains(allowed, path) {
-			continue
-		}
-		if path == "deploy/CHANGELOG.md" {
-			text = releaseHeading.ReplaceAllString(text, "")
-		}
+	// releaseHeading captures the version and the first seven characters of the commit, which is git's shortest abbreviation.
+	releaseHeading = regexp.MustCompile(`^## (v\d+\.\d+\.\d+\S*) \(\d{4}-\d{2}-\d{2}, ([0-9a-f]{7})[0-9a-f]*\)$`)
+)
+
+// The manual names a release by its version. The changelog's headings map the commit that --version prints to that version.
+func TestOnlyTheChangelogsHeadingsNameAReleasedCommit(t *testing.T) {
+	texts := pages(t)
+	versions := versionsByCommit(t, texts[changelog])
+	texts[changelog] = versionHeading.ReplaceAllString(texts[changelog], "")
+
+	for path, text := range texts {
 		text = mdLink.ReplaceAllString(text, "]") // readers do not see the target of a link
-		for _, release := range releases {
-			// Git abbreviates a commit to seven characters or more.
-			if name := release.Name(); strings.Contains(text, name[:min(len(name), 7)]) {
-				t.Errorf("%s names the release %s: describe today's behaviour, and put the step into deploy/docs/older-releases.md", path, name)
+		for commit, version := range versions {
+			if strings.Contains(text, commit) {
+				t.Errorf("%s names the commit %s: write %s, or move the sentence to %s", path, commit, version, changelog)
 			}
 		}
 	}
+}
+
+// versionsByCommit returns the releases in the headings of the changelog's text.
+func versionsByCommit(t *testing.T, text string) map[string]string {
+	t.Helper()
+	versions := map[string]string{}
+	for _, heading := range versionHeading.FindAllString(text, -1) {
+		if heading == "## Unreleased" {
+			continue
+		}
+		match := releaseHeading.FindStringSubmatch(heading)
+		if match == nil {
+			t.Fatalf("%s has the heading %q, want \"## VERSION (YYYY-MM-DD, COMMIT)\"", changelog, heading)
+		}
+		version, commit := match[1], match[2]
+		versions[commit] = version
+	}
+	if len(versions) == 0 {
+		t.Fatalf("%s has no release", changelog)
+	}
+	return versions
 }
