@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// Users run released plugins with today's operator, and the plugin has read the operator's messages since 8ca0c967. This
+// Users run released plugins with today's operator, and the plugin has read the operator's messages since v0.1.0-alpha.4. This
 // file repeats how that release reads them. It shares no phrase with the product, and must not follow a rewording.
 
 var releasedReason = regexp.MustCompile(`\(([A-Z][A-Za-z]+)[,)]`)

@@ -96,6 +96,6 @@ var _ = DescribeTable("An import uses only the fields that the cluster's CRD has
 	Expect(plain.stdout).To(BeEmpty())
 	Expect(plain.stderr).To(And(ContainSubstring("spec.containerName"), ContainSubstring("spec.selector"), ContainSubstring("upgrade the operator")))
 },
-	Entry("with the CRD of 0c0e5e89", "0c0e5e89", true),
-	Entry("with the CRD of 2a943c5", "2a943c5", false),
+	Entry("with the CRD of v0.1.0-alpha.2", "v0.1.0-alpha.2", true),
+	Entry("with the CRD of v0.1.0-alpha.1", "v0.1.0-alpha.1", false),
 )

@@ -153,13 +153,13 @@ var _ = It("An import moves the pod's fields to the short form only if the clust
 	Expect(short).To(ContainSubstring("\n  volumes:\n"))
 	Expect(long).To(ContainSubstring("\n          volumes:\n"))
 
-	switchToRelease(ctx, "571a6ade")
+	switchToRelease(ctx, "v0.1.0-alpha.3")
 	short, long = importBothForms()
 	Expect(short).To(MatchYAML(long))
 })
 
 var _ = It("The keep command changes nothing if the cluster's CRD lacks spec.servicePort", func(ctx SpecContext) {
-	switchToRelease(ctx, "2a943c5")
+	switchToRelease(ctx, "v0.1.0-alpha.1")
 	applySpec(ctx, `{image: "a:1", port: 8080, expose: ClusterIP}`)
 	rendered := pluginWithInput(ctx, kubectl(ctx, "", "get", "appl/web", "--output=yaml", "--namespace="+namespace).stdout, "render", "--filename=-")
 	mustKubectl(ctx, "apply", "--server-side", "--field-manager="+v1alpha1.FieldManager, "--filename="+writeFile(rendered.stdout))

@@ -64,7 +64,7 @@ var _ = Describe("A new operator under the CRD of an earlier release", func() {
 	})
 
 	It("reports a crash loop, and keeps the history without the mark that the CRD lacks", func(ctx SpecContext) {
-		start(ctx, harness.Options{Controllers: true, Manifests: release("8ca0c967").manifests()})
+		start(ctx, harness.Options{Controllers: true, Manifests: release("v0.1.0-alpha.4").manifests()})
 		namespace, err := env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(env.StartOperator(ctx)).To(Succeed())

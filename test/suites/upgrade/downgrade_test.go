@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// envOlderOperator is the environment variable for the path of the operator binary of release 0c0e5e89. A checkout may
+// envOlderOperator is the environment variable for the path of the operator binary of release v0.1.0-alpha.2. A checkout may
 // lack the Git history to build that binary, so by default the tests simulate it.
 const envOlderOperator = "OLDER_OPERATOR"
 
@@ -64,7 +64,7 @@ func documentedDeletion() string {
 	return found[0]
 }
 
-// finalizeAsOlderOperator simulates release 0c0e5e89: it orphans the Deployment, which is the only child here that the
+// finalizeAsOlderOperator simulates release v0.1.0-alpha.2: it orphans the Deployment, which is the only child here that the
 // release recognizes, and removes the finalizer.
 func finalizeAsOlderOperator(ctx context.Context, namespace string) {
 	GinkgoHelper()

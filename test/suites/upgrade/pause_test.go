@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// newerFields has a value for each field of the spec that 571a6ade lacks. Some are false or zero, because the upgrade
+// newerFields has a value for each field of the spec that v0.1.0-alpha.3 lacks. Some are false or zero, because the upgrade
 // page's command must find those as well.
 const newerFields = `
 serviceAccountName: default
@@ -163,8 +163,8 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 			Expect(after[key].app.Labels).To(BeEmpty(), key.Name)
 		}
 	},
-	Entry("to 8ca0c967", release("8ca0c967")),
-	Entry("to 571a6ade", release("571a6ade")),
+	Entry("to v0.1.0-alpha.4", release("v0.1.0-alpha.4")),
+	Entry("to v0.1.0-alpha.3", release("v0.1.0-alpha.3")),
 )
 
 // documentedCommands returns the shell blocks of a section of the downgrade page.
@@ -185,8 +185,8 @@ func documentedCommands(title string) (blocks []string) {
 func documentedPause(target release) string {
 	GinkgoHelper()
 	blocks := documentedCommands("Going back to an older release")
-	Expect(blocks).To(HaveLen(3), "the fields that 8ca0c967 lacks, those that 571a6ade also lacks, and the loop")
-	if target == "8ca0c967" {
+	Expect(blocks).To(HaveLen(3), "the fields that v0.1.0-alpha.4 lacks, those that v0.1.0-alpha.3 also lacks, and the loop")
+	if target == "v0.1.0-alpha.4" {
 		return blocks[0] + blocks[2]
 	}
 	return strings.Join(blocks, "")

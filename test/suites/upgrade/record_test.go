@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -14,6 +15,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/version"
+	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/harness"
@@ -34,17 +37,20 @@ var _ = Describe("Recording a released version for the upgrade tests", func() {
 		if r == "" {
 			Skip("runs only when " + envRelease + " names a release")
 		}
-		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: r.recordManifests(ctx, deploy)})
+		_, err := version.ParseSemantic(string(r))
+		Expect(err).NotTo(HaveOccurred(), "name the release by its version, as in VERSION=v1.2.3")
+		r.record(manifestsFile, withoutDescriptions(kustomize(ctx, filepath.Join(deploy, "default"))))
+		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: r.manifests()})
 		Expect(env.StartOperator(ctx)).To(Succeed())
 		if r != firstRelease { // the first release had no chart
 			values, err := os.ReadFile(filepath.Join(deploy, "chart", "values.yaml"))
 			Expect(err).NotTo(HaveOccurred())
-			Expect(os.WriteFile(r.values(), values, 0o644)).To(Succeed())
+			r.record(valuesFile, values)
 		}
 
 		By("applying the samples client-side, and the scenarios server-side")
 		createNamespace(ctx, scenarioNamespace)
-		_, err := env.Kubectl(ctx, "apply", "--kustomize", filepath.Join(deploy, "samples"))
+		_, err = env.Kubectl(ctx, "apply", "--kustomize", filepath.Join(deploy, "samples"))
 		Expect(err).NotTo(HaveOccurred())
 		fields, err := filepath.Glob(filepath.Join(deploy, "samples", "fields", "*.yaml"))
 		Expect(err).NotTo(HaveOccurred())
@@ -76,7 +82,7 @@ var _ = Describe("Recording a released version for the upgrade tests", func() {
 				lines = append(append(lines, encode(object.Object)...), '\n')
 			}
 		}
-		Expect(os.WriteFile(r.objects(), lines, 0o644)).To(Succeed())
+		r.record(objectsFile, lines)
 	})
 
 	// The objects are restored as in the upgrade test, so that only the operator and the plugin differ from that test.
@@ -93,18 +99,61 @@ var _ = Describe("Recording a released version for the upgrade tests", func() {
 		expectAllSeen(ctx)
 		eventuallySettled(ctx)
 
-		header := fmt.Sprintf("# The results of the plugin and the operator of %s on the stored objects of %s.\n", r, objects)
 		lines := resultsOf(ctx, os.Getenv(envPlugin)).lines()
-		Expect(os.WriteFile(objects.results(r), []byte(header+strings.Join(lines, "\n")+"\n"), 0o644)).To(Succeed())
+		if r == objects && r != firstRelease {
+			Expect(os.RemoveAll(r.path(resultsFile(r)))).To(Succeed())
+			if inherited := r.results(); len(inherited) == 1 && slices.Equal(linesOf(inherited[0]), lines) {
+				return
+			}
+		}
+		header := fmt.Sprintf("# The results of the plugin and the operator of %s on the stored objects of %s.\n", r, objects)
+		objects.record(resultsFile(r), []byte(header+strings.Join(lines, "\n")+"\n"))
 	})
 })
 
-// recordManifests stores the default installation of a release, and returns the name of the file.
-func (r release) recordManifests(ctx context.Context, deploy string) string {
+// record stores a file of a release, unless the previous release has the same content.
+func (r release) record(name string, content []byte) {
 	GinkgoHelper()
-	Expect(os.MkdirAll(filepath.Dir(r.manifests()), 0o755)).To(Succeed())
-	Expect(os.WriteFile(r.manifests(), kustomize(ctx, filepath.Join(deploy, "default")), 0o644)).To(Succeed())
-	return r.manifests()
+	Expect(os.MkdirAll(r.path(""), 0o755)).To(Succeed())
+	Expect(os.RemoveAll(r.path(name))).To(Succeed())
+	inherited, err := os.ReadFile(r.find(name)[0])
+	if err == nil && bytes.Equal(inherited, content) {
+		return
+	}
+	Expect(os.WriteFile(r.path(name), content, 0o644)).To(Succeed())
+}
+
+// withoutDescriptions removes the descriptions from the CRD among some manifests. They are half of its lines, and no test reads them.
+func withoutDescriptions(manifests []byte) []byte {
+	GinkgoHelper()
+	const separator = "\n---\n"
+	documents := strings.Split(string(manifests), separator)
+	for i, document := range documents {
+		if !strings.Contains(document, "\nkind: CustomResourceDefinition\n") {
+			continue
+		}
+		crd, err := kyaml.Parse(document)
+		Expect(err).NotTo(HaveOccurred())
+		removeDescriptions(crd.YNode())
+		documents[i] = strings.TrimSuffix(crd.MustString(), "\n")
+	}
+	return []byte(strings.Join(documents, separator))
+}
+
+func removeDescriptions(node *kyaml.Node) {
+	if node.Kind == kyaml.MappingNode {
+		var kept []*kyaml.Node
+		for pair := range slices.Chunk(node.Content, 2) {
+			// A property with the name "description" has a schema as its value, and stays.
+			if pair[0].Value != "description" || pair[1].Kind != kyaml.ScalarNode {
+				kept = append(kept, pair...)
+			}
+		}
+		node.Content = kept
+	}
+	for _, content := range node.Content {
+		removeDescriptions(content)
+	}
 }
 
 // listStored returns the objects of one kind that belong to a recording, exactly as the API server stores them.

@@ -24,39 +24,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// A release is a folder in testdata, named by its tag or commit. It holds the release's manifests and chart values, the objects that its
-// operator wrote, the results of the plugin's commands on those objects, and the command sequences of its manual.
-type release string
-
-const (
-	// firstRelease and latestRelease are named here because releases() sorts by name, not by age.
-	firstRelease  release = "2a943c5"
-	latestRelease release = "56ccda9f"
-	// rolesRelease is the oldest release whose roles the current operator must work with.
-	rolesRelease release = "0c0e5e89"
-)
-
-func (r release) manifests() string { return filepath.Join("testdata", string(r), "install.yaml") }
-func (r release) objects() string   { return filepath.Join("testdata", string(r), "objects.jsonl") }
-func (r release) values() string    { return filepath.Join("testdata", string(r), "values.yaml") }
-func (r release) commands() string  { return filepath.Join("testdata", string(r), "commands.txtar") }
-
-// results returns the file with the results of a release's plugin and operator on the objects of r.
-func (r release) results(of release) string {
-	return filepath.Join("testdata", string(r), "results-"+string(of)+".txt")
-}
-
 // repository is the root of the source tree.
 var repository = filepath.Join("..", "..", "..")
-
-// releases returns all recorded releases.
-func releases() (all []release) {
-	files, _ := filepath.Glob(release("*").objects()) // the pattern is valid
-	for _, file := range files {
-		all = append(all, release(filepath.Base(filepath.Dir(file))))
-	}
-	return all
-}
 
 var replicaSetKind = appsv1.SchemeGroupVersion.WithKind("ReplicaSet")
 

@@ -31,12 +31,9 @@ func expectReleasedResults(ctx context.Context, r release) {
 	Expect(err).NotTo(HaveOccurred())
 	current := resultsOf(ctx, plugin)
 
-	files, err := filepath.Glob(r.results("*"))
-	Expect(err).NotTo(HaveOccurred())
-	Expect(files).NotTo(BeEmpty(), "record the results of %s, as test/README.md describes", r)
 	var unexpected []string
 	accepted := slices.DeleteFunc(linesOf(acceptedResults), func(line string) bool { return !strings.HasPrefix(line, string(r)+"/") })
-	for _, file := range files {
+	for _, file := range r.results() {
 		for _, line := range current.broken(linesOf(file)) {
 			entry := fmt.Sprintf("%s/%s: %s", r, filepath.Base(file), line)
 			if i := slices.Index(accepted, entry); i >= 0 {

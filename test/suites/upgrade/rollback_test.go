@@ -11,7 +11,7 @@ import (
 )
 
 // lastWithoutHistory is the last release whose operator wrote no status.history.
-const lastWithoutHistory release = "571a6ade"
+const lastWithoutHistory release = "v0.1.0-alpha.3"
 
 // secondPortFiles are a working release, and a broken one that also adds a port to the container and the Service.
 const secondPortFiles = `
@@ -79,6 +79,6 @@ var _ = Describe("A rollback", Ordered, ContinueOnFailure, func() {
 			t.expect(ctx, command{script: "await service/web '.spec.ports[?(@.port==8080)].targetPort' app"})
 		},
 		Entry("in the CI job", command{script: "kubectl application wait -f broken.yaml --rollback-on-failure --timeout=3s", exit: 1}),
-		Entry("in the CI job of 571a6ade", command{script: "kubectl application rollback web --to-revision=1 --yes"}),
+		Entry("in the CI job of v0.1.0-alpha.3", command{script: "kubectl application rollback web --to-revision=1 --yes"}),
 	)
 })

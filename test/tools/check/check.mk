@@ -40,10 +40,10 @@ verify-crd: $(TOOLS)/crdcompat
 .PHONY: verify-api
 verify-api: verify-api-go verify-api-surface ## Check that no released Go name, flag, command, metric or other stable name was removed or changed
 
-# Compares the exported Go API with each recorded release. Only the oldest release has accepted differences.
+# Compares the exported Go API with the newest release, which has the names of all earlier ones.
 .PHONY: verify-api-go
 verify-api-go: $(TOOLS)/apicompat
-	@$(TOOLS)/apicompat check . test/tools/check/api/testdata test/tools/check/api/testdata/2a943c5/go-api-accepted.txt
+	@$(TOOLS)/apicompat check . test/tools/check/api/testdata
 
 # Compares flags, commands, metrics and the other stable names with the recorded list.
 .PHONY: verify-api-surface

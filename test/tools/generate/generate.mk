@@ -21,7 +21,7 @@ endef
 
 define generate-chart-and-references
 	$(GO) run ./test/tools/generate/metricstable > deploy/components/monitoring/metrics.md
-	$(TOOLS)/chart deploy test/suites/upgrade/testdata/0c0e5e89/values.yaml
+	$(TOOLS)/chart deploy test/suites/upgrade/testdata/v0.1.0-alpha.2/values.yaml
 	$(TOOLS)/crdreference deploy/crd/application.mycompany.io_applications.yaml > apis/reference.md
 endef
 

@@ -43,7 +43,7 @@ record = RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) \
 	$(GO) test -count=1 -timeout $(TEST_TIMEOUT) $(BUILD_TESTS) ./test/suites/upgrade -ginkgo.focus='Recording a release.* $(1)'
 
 .PHONY: record-release
-record-release: $(ASSETS) ## Record the objects, plugin results and stable names of release VERSION (a tag or commit); with SOURCE, only the first two, from that checkout
+record-release: $(ASSETS) ## Record the objects, plugin results and stable names of release VERSION=v1.2.3; with SOURCE, only the first two, from that checkout
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
 	$(GO) -C $(or $(SOURCE),.) build -ldflags='-s -w' -o $(BIN)/test/recorded/ ./cmd/application-operator ./cmd/kubectl-application
 	$(if $(call given,OBJECTS),,$(call record,stores its manifests))

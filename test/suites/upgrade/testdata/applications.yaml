@@ -66,7 +66,7 @@ released:
   earlier: [registry.example/web:1, registry.example/web:2]
   spec: {image: registry.example/web:3, replicas: 2, port: 8080, expose: ClusterIP}
 pod-fields:
-  notIn: [2a943c5, 0c0e5e89, 571a6ade]
+  notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3]
   spec:
     image: registry.example/web:1
     serviceAccountName: default
@@ -87,7 +87,7 @@ pod-fields:
     terminationGracePeriodSeconds: 10
     minReadySeconds: 1
 ports-and-rollout:
-  notIn: [2a943c5, 0c0e5e89, 571a6ade, 8ca0c967]
+  notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3, v0.1.0-alpha.4]
   spec:
     image: registry.example/web:1
     port: 8080
@@ -140,7 +140,7 @@ ports-without-protocol:
 headless:
   spec: {image: registry.example/web:1, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None}}}
 custom-names:
-  notIn: [2a943c5]
+  notIn: [v0.1.0-alpha.1]
   spec:
     image: registry.example/web:1
     containerName: web
@@ -152,7 +152,7 @@ custom-names:
 
 # Optional children.
 optional-children:
-  notIn: [2a943c5, 0c0e5e89]
+  notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2]
   spec:
     image: registry.example/web:1
     port: 8080

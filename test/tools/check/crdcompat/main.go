@@ -21,7 +21,7 @@ import (
 func main() {
 	if len(os.Args) != 4 {
 		fmt.Fprintln(os.Stderr, "usage: crdcompat RELEASES CRD ACCEPTED\n"+
-			"RELEASES has one folder per release, each with an install.yaml.\n"+
+			"RELEASES has one folder per release, with an install.yaml unless it equals the previous one.\n"+
 			"ACCEPTED is a file that lists the intended changes, one per line.")
 		os.Exit(2)
 	}

@@ -7,14 +7,13 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 )
 
 const usage = `usage: apicompat record MODULE BASELINE
-       apicompat check MODULE BASELINES [ACCEPTED]
-MODULE is the module's folder. BASELINES is a folder with one BASELINE folder for each release. ACCEPTED is a file in one of these
-folders. It lists the accepted differences from that baseline, one per line, below a comment with the reason and the migration step.`
+       apicompat check MODULE BASELINES
+MODULE is the module's folder. BASELINES is the folder that contains the newest release's BASELINE folder.
+record checks the module against that baseline, and then replaces it.`
 
 // baselineFile is the name of the recorded API in a baseline's folder.
 const baselineFile = "go-api.txt"
@@ -23,11 +22,9 @@ func main() {
 	var err error
 	switch args := os.Args[1:]; {
 	case len(args) == 3 && args[0] == "record":
-		err = record(args[1], args[2])
+		err = record(os.Stdout, args[1], args[2])
 	case len(args) == 3 && args[0] == "check":
-		err = check(os.Stdout, args[1], args[2], "")
-	case len(args) == 4 && args[0] == "check":
-		err = check(os.Stdout, args[1], args[2], args[3])
+		err = check(os.Stdout, args[1], args[2])
 	default:
 		fmt.Fprintln(os.Stderr, usage)
 		os.Exit(2)
@@ -38,11 +35,25 @@ func main() {
 	}
 }
 
-// record writes the module's API to a baseline's folder.
-func record(module, baseline string) error {
+// record replaces the recorded baseline by the module's API. The module must be compatible with the former baseline, so the newest
+// baseline contains every name that was ever released.
+func record(out io.Writer, module, baseline string) error {
+	former, err := baselineFiles(filepath.Dir(baseline))
+	if err != nil {
+		return err
+	}
 	api, err := describeModule(module)
 	if err != nil {
 		return err
+	}
+	if err := checkBaselines(out, former, api); err != nil {
+		return err
+	}
+
+	for _, file := range former {
+		if err := errors.Join(os.Remove(file), os.Remove(filepath.Dir(file))); err != nil {
+			return err
+		}
 	}
 	if err := os.MkdirAll(baseline, 0o755); err != nil {
 		return err
@@ -50,83 +61,42 @@ func record(module, baseline string) error {
 	return os.WriteFile(filepath.Join(baseline, baselineFile), []byte(api), 0o644)
 }
 
-// check compares the module's API with every baseline.
-func check(out io.Writer, module, baselines, acceptedFile string) error {
-	files, err := filepath.Glob(filepath.Join(baselines, "*", baselineFile))
+// check compares the module's API with the recorded baseline.
+func check(out io.Writer, module, baselines string) error {
+	files, err := baselineFiles(baselines)
 	if err != nil {
 		return err
 	}
 	if len(files) == 0 {
 		return fmt.Errorf("%s contains no baseline", baselines)
 	}
-	accepted := map[string][]string{} // by baseline file
-	if acceptedFile != "" {
-		file := filepath.Join(filepath.Dir(acceptedFile), baselineFile)
-		if !slices.Contains(files, file) {
-			return fmt.Errorf("%s is not in the folder of a baseline", acceptedFile)
-		}
-		if accepted[file], err = readAccepted(acceptedFile); err != nil {
-			return err
-		}
-	}
 	current, err := describeModule(module)
 	if err != nil {
 		return err
 	}
-	var failures []error
+	return checkBaselines(out, files, current)
+}
+
+func baselineFiles(baselines string) ([]string, error) {
+	return filepath.Glob(filepath.Join(baselines, "*", baselineFile))
+}
+
+func checkBaselines(out io.Writer, files []string, current string) error {
 	for _, file := range files {
-		failures = append(failures, checkBaseline(out, file, current, accepted[file]))
-	}
-	return errors.Join(failures...)
-}
-
-func checkBaseline(out io.Writer, file, current string, accepted []string) error {
-	recorded, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	changes, err := incompatibleChanges(string(recorded), current)
-	if err != nil {
-		return fmt.Errorf("comparing with %s: %w", file, err)
-	}
-	release := filepath.Base(filepath.Dir(file))
-	var failures []error
-	if broken := without(changes, accepted); len(broken) > 0 {
-		failures = append(failures, fmt.Errorf("these changes break programs written against %s; keep each name, if necessary as a deprecated forwarder:\n%s",
-			release, strings.Join(broken, "\n")))
-	}
-	if stale := without(accepted, changes); len(stale) > 0 {
-		failures = append(failures, fmt.Errorf("these accepted differences from %s no longer exist; remove their lines:\n%s", release, strings.Join(stale, "\n")))
-	}
-	if len(failures) == 0 {
-		fmt.Fprintf(out, "apicompat: compatible with %s (accepted differences: %d)\n", release, len(accepted))
-	}
-	return errors.Join(failures...)
-}
-
-func without(lines, excluded []string) []string {
-	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return slices.Contains(excluded, line) })
-}
-
-// readAccepted returns the entries of a file of accepted differences. Each paragraph of entries must begin with a comment.
-func readAccepted(path string) ([]string, error) {
-	content, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
-	var entries []string
-	explained := false
-	for line := range strings.Lines(string(content)) {
-		switch line = strings.TrimSpace(line); {
-		case line == "":
-			explained = false
-		case strings.HasPrefix(line, "#"):
-			explained = true
-		case !explained:
-			return nil, fmt.Errorf("%s: add a comment with the reason and the migration step above: %s", path, line)
-		default:
-			entries = append(entries, line)
+		recorded, err := os.ReadFile(file)
+		if err != nil {
+			return err
 		}
+		changes, err := incompatibleChanges(string(recorded), current)
+		if err != nil {
+			return fmt.Errorf("comparing with %s: %w", file, err)
+		}
+		release := filepath.Base(filepath.Dir(file))
+		if len(changes) > 0 {
+			return fmt.Errorf("these changes break programs written against %s; keep each name, if necessary as a deprecated forwarder:\n%s",
+				release, strings.Join(changes, "\n"))
+		}
+		fmt.Fprintf(out, "apicompat: compatible with %s\n", release)
 	}
-	return entries, nil
+	return nil
 }

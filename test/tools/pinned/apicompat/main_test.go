@@ -33,7 +33,7 @@ func newModule(t *testing.T, packages sources) string {
 
 func mustRecord(t *testing.T, packages sources, baseline string) {
 	t.Helper()
-	if err := record(newModule(t, packages), baseline); err != nil {
+	if err := record(io.Discard, newModule(t, packages), baseline); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -91,30 +91,30 @@ func TestOnlyIncompatibleAPIChangesFailTheCheck(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			baselines := t.TempDir()
 			mustRecord(t, test.before, filepath.Join(baselines, "v1"))
-			wantFailure(t, check(io.Discard, newModule(t, test.after), baselines, ""), test.failure)
+			wantFailure(t, check(io.Discard, newModule(t, test.after), baselines), test.failure)
 		})
 	}
 }
 
-func TestDifferenceIsAcceptedOnlyWithCommentAndForItsBaseline(t *testing.T) {
-	baselines := t.TempDir()
-	mustRecord(t, sources{"a": "func F() {}; func G() {}"}, filepath.Join(baselines, "v1"))
-	mustRecord(t, sources{"a": "func F() {}"}, filepath.Join(baselines, "v2"))
-	for _, test := range []struct{ name, current, accepted, failure string }{
-		{"accepted", "func F() {}", "# Use F.\na.G: removed\n", ""},
-		{"not accepted", "func F() {}", "", "written against v1"},
-		{"no comment", "func F() {}", "# Header.\n\na.G: removed\n", "add a comment"},
-		{"stale", "func F() {}; func G() {}", "# Use F.\na.G: removed\n", "no longer exist"},
-		{"accepted for another baseline", "func G() {}", "# Use G.\na.F: removed\n", "written against v2"},
+func TestRecordReplacesTheBaselineOnlyByACompatibleAPI(t *testing.T) {
+	for _, test := range []struct{ name, current, failure, remains string }{
+		{"added function", "func F() {}; func G() {}", "", "v2"},
+		{"removed function", "func G() {}", "a.F: removed", "v1"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			accepted := filepath.Join(baselines, "v1", "accepted.txt")
-			write(t, accepted, test.accepted)
-			wantFailure(t, check(io.Discard, newModule(t, sources{"a": test.current}), baselines, accepted), test.failure)
+			baselines := t.TempDir()
+			mustRecord(t, sources{"a": "func F() {}"}, filepath.Join(baselines, "v1"))
+			err := record(io.Discard, newModule(t, sources{"a": test.current}), filepath.Join(baselines, "v2"))
+			wantFailure(t, err, test.failure)
+
+			folders, err := os.ReadDir(baselines)
+			if err != nil || len(folders) != 1 || folders[0].Name() != test.remains {
+				t.Errorf("got the baselines %v and error %v, want only %s", folders, err, test.remains)
+			}
 		})
 	}
 }
 
 func TestMissingBaselineFails(t *testing.T) {
-	wantFailure(t, check(io.Discard, newModule(t, sources{"a": ""}), t.TempDir(), ""), "no baseline")
+	wantFailure(t, check(io.Discard, newModule(t, sources{"a": ""}), t.TempDir()), "no baseline")
 }

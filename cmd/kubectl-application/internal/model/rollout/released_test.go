@@ -18,9 +18,9 @@ func TestZeroReplicasAreRecognizedInMessagesOfReleasedOperators(t *testing.T) {
 		since, message string
 		want           bool
 	}{
-		{"2a943c5", "Deployment web has rolled out", false},
-		{"2a943c5", "Deployment web is scaled to zero, as wanted", true},
-		{"0c0e5e89", "Deployment web is scaled to zero", true},
+		{"v0.1.0-alpha.1", "Deployment web has rolled out", false},
+		{"v0.1.0-alpha.1", "Deployment web is scaled to zero, as wanted", true},
+		{"v0.1.0-alpha.2", "Deployment web is scaled to zero", true},
 	} {
 		o := rolledOut()
 		o.deployment = nil // with a readable Deployment, the message is not needed
@@ -37,8 +37,8 @@ func TestLiveProgressReplacesOnlyTheStepInMessagesOfReleasedOperators(t *testing
 		diagnosis = "Pods are unavailable: container app runs out of memory (OOMKilled). Raise its memory limit"
 	)
 	for _, c := range []struct{ since, message, want string }{
-		{"2a943c5", "Deployment web has yet to create pods of the new template", live},
-		{"571a6ade", diagnosis + ". Deployment web waits for its pods to become available", live + ". " + diagnosis},
+		{"v0.1.0-alpha.1", "Deployment web has yet to create pods of the new template", live},
+		{"v0.1.0-alpha.3", diagnosis + ". Deployment web waits for its pods to become available", live + ". " + diagnosis},
 	} {
 		o := rolledOut()
 		o.deployment = fixture.Deployment(fixture.Counts(3, 3, 2))

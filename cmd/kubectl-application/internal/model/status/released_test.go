@@ -16,9 +16,9 @@ import (
 // The messages in this file are those of released operators, which users run with today's plugin. Add to them when a
 // release words a message differently, and never edit them.
 
-// releasedDiagnoses maps each diagnosis to its cause, under the first release that wrote it. 2a943c5 and 0c0e5e89 wrote none.
+// releasedDiagnoses maps each diagnosis to its cause, under the first release that wrote it. v0.1.0-alpha.1 and v0.1.0-alpha.2 wrote none.
 var releasedDiagnoses = map[string]map[string]string{
-	"571a6ade": {
+	"v0.1.0-alpha.3": {
 		"no node can run them (Unschedulable). Check their resource requests, node selector and tolerations":                             "Unschedulable",
 		"container app cannot pull its image (ImagePullBackOff). Check the name and tag of the image, and the pull secrets":              "ImagePullBackOff",
 		"container app cannot pull its image (InvalidImageName). Check the name of the image, and imagePullPolicy":                       "InvalidImageName",
@@ -32,7 +32,7 @@ var releasedDiagnoses = map[string]map[string]string{
 		"container app cannot start (CreateContainerError). kubectl application status shows the details":                                "CreateContainerError",
 		"container app runs, but fails its readiness or startup probe. Check the probe and the container's log":                          "ProbeFailing",
 	},
-	"8ca0c967": {
+	"v0.1.0-alpha.4": {
 		"container app cannot start (StartError). Check that its command exists in the image and is executable, and check its volume mounts": "StartError",
 		"container app may run as root, which runAsNonRoot forbids (CreateContainerConfigError). Set runAsUser to a user ID other than 0":    "CreateContainerConfigError",
 		"container app has stopped and waits for its restart. Check the node if that lasts":                                                  "PodsUnavailable",
@@ -48,7 +48,7 @@ var releasedDiagnoses = map[string]map[string]string{
 		"container app keeps exiting with exit code 143 (CrashLoopBackOff). " +
 			"Its startup probe may be stopping it: check the probe, and the time that it allows": "CrashLoopBackOff",
 	},
-	"a9c53738": {
+	"v0.1.0-alpha.5": {
 		"container app is stopped because its postStart hook fails (PostStartHookError). Check the hook, whose error kubectl describe pod shows": "PostStartHookError",
 		"container app has exited once with exit code 3, and runs again (RecentRestarts). Read its log with kubectl logs --previous":             "RecentRestarts",
 		"node worker-1 is not ready or has stopped reporting (NodeNotReady). Check it with kubectl describe node":                                "NodeNotReady",
@@ -97,12 +97,12 @@ func TestCauseIsDerivedFromDiagnosesOfReleasedOperators(t *testing.T) {
 
 func TestMessagesOfReleasedOperatorsWithoutDiagnosisBlameNoPod(t *testing.T) {
 	for _, c := range []struct{ since, reason, message, cause, waiting string }{
-		{"2a943c5", "Progressing", "Deployment web has been changed and waits for the Deployment controller", "RollingOut", "Deployment web is rolling out"},
-		{"2a943c5", "Progressing", "Deployment web has yet to create pods of the new template", "RollingOut", ""},
-		{"2a943c5", "Progressing", "Deployment web has yet to remove pods of an old template", "RollingOut", ""},
-		{"2a943c5", "Progressing", "Deployment web waits for its pods to become available", "RollingOut", ""},
-		{"2a943c5", "ReplicaFailure", "Deployment web cannot create its pods: status.deploymentStatus.conditions says why", "ReplicaFailure", ""},
-		{"0c0e5e89", "ReplicaFailure", "Deployment web cannot create its pods: exceeded quota: few, requested: pods=1, limited: pods=0", "ReplicaFailure", ""},
+		{"v0.1.0-alpha.1", "Progressing", "Deployment web has been changed and waits for the Deployment controller", "RollingOut", "Deployment web is rolling out"},
+		{"v0.1.0-alpha.1", "Progressing", "Deployment web has yet to create pods of the new template", "RollingOut", ""},
+		{"v0.1.0-alpha.1", "Progressing", "Deployment web has yet to remove pods of an old template", "RollingOut", ""},
+		{"v0.1.0-alpha.1", "Progressing", "Deployment web waits for its pods to become available", "RollingOut", ""},
+		{"v0.1.0-alpha.1", "ReplicaFailure", "Deployment web cannot create its pods: status.deploymentStatus.conditions says why", "ReplicaFailure", ""},
+		{"v0.1.0-alpha.2", "ReplicaFailure", "Deployment web cannot create its pods: exceeded quota: few, requested: pods=1, limited: pods=0", "ReplicaFailure", ""},
 	} {
 		if r := reportOnMessage(c.reason, c.message); r.Cause != c.cause || r.Waiting != cmp.Or(c.waiting, c.message) {
 			t.Errorf("%s wrote %q: got the cause %q and the message %q", c.since, c.message, r.Cause, r.Waiting)
