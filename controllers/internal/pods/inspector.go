@@ -29,9 +29,10 @@ const (
 	maxInterval = 5 * time.Minute
 	// maxDelay is how late the operator may notice a change of a Deployment's counts.
 	maxDelay = 11 * time.Second
-	// pageSize and maxPages bound one inspection.
+	// pageSize and maxPages bound one inspection. A page without a pod of the Deployment counts only towards maxLists.
 	pageSize = 50
 	maxPages = 4
+	maxLists = 40
 	// listTimeout is short enough to leave the reconcile time to write the status.
 	listTimeout = 5 * time.Second
 )
@@ -179,27 +180,43 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 	if oversized.Is(deployment) { // its pods are oversized too
 		options.Limit = 1
 	}
-	for range maxPages {
+	pages, isFailing := 0, false
+	for lists := 0; lists < maxLists && pages < maxPages; lists++ {
 		page := &corev1.PodList{}
 		if err := api.List(ctx, page, options); err != nil {
 			return inspection{cause: found.cause}, err
 		}
-		found.cause = worse(found.cause, diagnose(page.Items, now))
 		options.Continue = page.Continue
-		found.changesIn = max(found.changesIn, nextChange(page.Items, now))
-		active := slices.DeleteFunc(slices.Clone(page.Items), func(pod corev1.Pod) bool { return podhealth.HasEnded(&pod) })
+		own := slices.DeleteFunc(slices.Clone(page.Items), func(pod corev1.Pod) bool { return !belongsTo(&pod, deployment) })
+		if len(own) > 0 {
+			pages++
+		}
+		found.cause = worse(found.cause, diagnose(own, now))
+		found.changesIn = max(found.changesIn, nextChange(own, now))
+		active := slices.DeleteFunc(slices.Clone(own), func(pod corev1.Pod) bool { return podhealth.HasEnded(&pod) })
 		found.add(active, now)
-		found.isSample = page.Continue != ""
-		if !found.isSample || diagnose(active, now).Failing {
+		isFailing = isFailing || diagnose(active, now).Failing
+
+		// A few pods among those of other workloads are no sample: one failing pod would count as most of them.
+		found.isSample = page.Continue != "" && int64(found.active) >= options.Limit
+		hasEnough := found.isSample && isFailing
+		if page.Continue == "" || hasEnough {
 			break
 		}
-		if len(active) < len(page.Items) && options.FieldSelector == nil { // evicted pods pile up, and could fill all pages
+		if len(active) < len(own) && options.FieldSelector == nil { // evicted pods pile up, and could fill all pages
 			options.FieldSelector = notEnded
 			options.Continue = ""
 			found.podCounts = podCounts{}
 		}
 	}
 	return found, nil
+}
+
+// belongsTo reports whether a ReplicaSet of a Deployment controls a pod. The selector may also match the pods of other workloads.
+// The name of the ReplicaSet tells its Deployment, so the operator need not read ReplicaSets.
+func belongsTo(pod *corev1.Pod, deployment *appsv1.Deployment) bool {
+	owner := metav1.GetControllerOfNoCopy(pod)
+	return owner != nil && owner.Kind == "ReplicaSet" && owner.Name == deployment.Name+"-"+pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey]
 }
 
 var notEnded = fields.AndSelectors(

@@ -99,13 +99,73 @@ type lister struct {
 
 func (l *lister) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	l.selectors = append(l.selectors, (&client.ListOptions{}).ApplyOptions(options).LabelSelector.String())
-	list.(*corev1.PodList).Items = l.pods
+	list.(*corev1.PodList).Items = podsOf("web", l.pods...)
 	return l.err
+}
+
+// podsOf returns copies of some pods that belong to the named Deployment.
+func podsOf(deployment string, pods ...corev1.Pod) []corev1.Pod {
+	pods = slices.Clone(pods)
+	for i := range pods {
+		pods[i].Labels = map[string]string{appsv1.DefaultDeploymentUniqueLabelKey: "abc"}
+		pods[i].OwnerReferences = []metav1.OwnerReference{{Kind: "ReplicaSet", Name: deployment + "-abc", Controller: new(true)}}
+	}
+	return pods
+}
+
+// pager returns its pods page by page.
+type pager struct {
+	client.Reader
+
+	pods []corev1.Pod
+}
+
+func (p *pager) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	o := (&client.ListOptions{}).ApplyOptions(options)
+	from, _ := strconv.Atoi(o.Continue)
+	to := min(from+int(o.Limit), len(p.pods))
+	page := list.(*corev1.PodList)
+	page.Items = p.pods[from:to]
+	if to < len(p.pods) {
+		page.Continue = strconv.Itoa(to)
+	}
+	return nil
+}
+
+func TestOnlyTheDeploymentsOwnPodsCount(t *testing.T) {
+	longAgo := start.Add(-time.Minute)
+	ready, unready := podOfLetter('r', longAgo), podOfLetter('u', longAgo)
+	crashing := podOfLetter('k', longAgo)
+	crashing.Status.ContainerStatuses[0].Name = "foreign"
+	neighbours := podsOf("web-canary", slices.Repeat([]corev1.Pod{crashing}, 6*pageSize-1)...)
+	for _, c := range []struct {
+		name       string
+		pods       []corev1.Pod
+		hasCrashed bool
+	}{
+		{name: "a pod of another Deployment crashes", pods: slices.Concat(neighbours[:1], podsOf("web", ready, ready, unready))},
+		{name: "a pod without a controller crashes", pods: append(podsOf("web", ready, ready, unready), crashing)},
+		{name: "foreign pages end with the one unready pod", pods: slices.Concat(neighbours, podsOf("web", unready, ready, ready))},
+		{name: "foreign pages precede failing pods", pods: slices.Concat(neighbours, podsOf("web", ready, unready, unready)), hasCrashed: true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			deployment := unavailableDeployment()
+			deployment.Spec.Replicas = new(int32(3))
+			found, err := inspect(t.Context(), &pager{pods: c.pods}, deployment, start)
+			if err != nil || !strings.HasPrefix(found.cause.Summary, "container app ") {
+				t.Errorf("got the cause %q, and error %v", found.cause.Summary, err)
+			}
+			if got := found.showsCrash(deployment, true); got != c.hasCrashed {
+				t.Errorf("counts as crashed: %t, want %t", got, c.hasCrashed)
+			}
+		})
+	}
 }
 
 func TestPodsAreListedWithBackOff(t *testing.T) {
 	api := &lister{pods: []corev1.Pod{podWith(t, container(pulling))}}
 	deployment := &appsv1.Deployment{
+		ObjectMeta: metav1.ObjectMeta{Name: "web"},
 		Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}}},
 		Status: appsv1.DeploymentStatus{Conditions: []appsv1.DeploymentCondition{
 			{Type: appsv1.DeploymentProgressing, Message: `ReplicaSet "web-5bfd6f54fd" is progressing.`},
@@ -143,6 +203,7 @@ func TestPodsAreListedWithBackOff(t *testing.T) {
 
 func unavailableDeployment() *appsv1.Deployment {
 	return &appsv1.Deployment{
+		ObjectMeta: metav1.ObjectMeta{Name: "web"},
 		Spec:   appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{}},
 		Status: appsv1.DeploymentStatus{UnavailableReplicas: 2},
 	}
@@ -223,10 +284,10 @@ type crowdedLister struct {
 }
 
 func (l *crowdedLister) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
-	page := corev1.PodList{Items: []corev1.Pod{l.evicted}, ListMeta: metav1.ListMeta{Continue: "more"}}
+	page := corev1.PodList{Items: podsOf("web", l.evicted), ListMeta: metav1.ListMeta{Continue: "more"}}
 	if o := (&client.ListOptions{}).ApplyOptions(options); o.FieldSelector != nil && o.Continue == "" &&
 		strings.Contains(o.FieldSelector.String(), "status.phase!=Failed") {
-		page = corev1.PodList{Items: []corev1.Pod{l.active}}
+		page = corev1.PodList{Items: podsOf("web", l.active)}
 	}
 	*list.(*corev1.PodList) = page
 	return nil
