@@ -3,12 +3,14 @@
 package adoption
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -96,14 +98,14 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 			owner.Kind, owner.Name, rename)
 	case objection != "" && !hasUsableSelector(asDeployment(live)):
 		return leave(foreign+" It cannot be adopted: %s. To go on, %s, or delete the existing object", objection, rename)
-	case objection != "":
-		return leave(foreign+" To have it adopted, set the Application's %s, and annotate the Deployment with %s=%s. "+
-			"Otherwise %s, or delete the existing object",
-			strings.Join(requiredFields(asDeployment(live), app), " and "), v1alpha1.AnnotationAdopt, app.Name, rename)
-	case LooksRestored(live, app):
+	case objection == "" && LooksRestored(live, app):
 		return leave(foreign+" It looks restored from a backup, because it has the operator's labels but no owner: "+
 			"run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",
 			app.Name, app.Namespace, v1alpha1.AnnotationAdopt)
+	case len(requiredFields(asDeployment(live), app)) > 0:
+		return leave(foreign+" To have it adopted, set the Application's %s, and annotate the Deployment with %s=%s. "+
+			"Otherwise %s, or delete the existing object",
+			strings.Join(requiredFields(asDeployment(live), app), " and "), v1alpha1.AnnotationAdopt, app.Name, rename)
 	default:
 		return leave(foreign+" To have it adopted, annotate it with %s=%s. Otherwise %s, or delete the existing object",
 			v1alpha1.AnnotationAdopt, app.Name, rename)
@@ -143,11 +145,18 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 			"the Application's container %q would be added to the existing containers %q: set spec.containerName to the container that runs spec.image",
 			app.ContainerName(), containers))
 	}
+	if name, differs := otherPortName(deployment, app); differs && len(objections) > 0 {
+		objections = append(objections, fmt.Sprintf("renaming its port would replace the pods: set spec.portName to %q", name))
+	}
 	return strings.Join(objections, "; and ")
 }
 
-// requiredFields returns the fields, with their values, that the spec needs before it can adopt a Deployment.
+// requiredFields returns the fields, with their values, that the spec needs to adopt a Deployment and keep its pods.
+// The Deployment may be nil.
 func requiredFields(deployment *appsv1.Deployment, app *v1alpha1.Application) []string {
+	if deployment == nil {
+		return nil
+	}
 	var fields []string
 	if !equality.Semantic.DeepEqual(deployment.Spec.Selector, app.Selector()) {
 		selector, _ := json.Marshal(deployment.Spec.Selector) //nolint:errchkjson // a selector has only strings
@@ -159,7 +168,26 @@ func requiredFields(deployment *appsv1.Deployment, app *v1alpha1.Application) []
 	} else if len(containers) > 1 {
 		fields = append(fields, fmt.Sprintf("spec.containerName to the one of %q that runs spec.image", containers))
 	}
+	if name, differs := otherPortName(deployment, app); differs {
+		fields = append(fields, fmt.Sprintf("spec.portName to %q", name))
+	}
 	return fields
+}
+
+// otherPortName returns the live name of spec.port, which may be empty, and whether the default name would replace it.
+func otherPortName(deployment *appsv1.Deployment, app *v1alpha1.Application) (name string, differs bool) {
+	if app.Spec.Port == nil || app.Spec.PortName != nil {
+		return "", false
+	}
+	main := app.Ports()[0]
+	for _, container := range deployment.Spec.Template.Spec.Containers {
+		for _, port := range container.Ports {
+			if port.ContainerPort == main.Port && cmp.Or(port.Protocol, corev1.ProtocolTCP) == main.Protocol {
+				return port.Name, port.Name != main.Name
+			}
+		}
+	}
+	return "", false
 }
 
 // otherContainers returns the names of a Deployment's containers, unless one of them is the Application's container.

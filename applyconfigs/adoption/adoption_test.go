@@ -126,3 +126,35 @@ func TestVerdictBeginsWithTheStepsOfAnAdoptionAndEndsWithDeletion(t *testing.T) 
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestVerdictNamesThePortNameThatKeepsThePods(t *testing.T) {
+	for _, c := range []struct {
+		name, livePort, container string
+		portName                  *string
+		hasConsent                bool
+		want                      string
+	}{
+		{name: "unnamed port", container: "app", want: `spec.portName to ""`},
+		{name: "another name", livePort: "http", container: "app", want: `spec.portName to "http"`},
+		{name: "beside another container name", container: "a", want: `spec.containerName to "a" and spec.portName to ""`},
+		{name: "beside an objection", container: "a", hasConsent: true, want: `spec.portName to ""`},
+		{name: "default name", livePort: "app", container: "app"},
+		{name: "the spec asks for another name", container: "app", portName: new("web")},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			app := &v1alpha1.Application{
+				ObjectMeta: metav1.ObjectMeta{Name: "web"},
+				Spec:       v1alpha1.ApplicationSpec{Port: new(int32(80)), PortName: c.portName},
+			}
+			live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: appsv1.DeploymentSpec{Selector: app.Selector()}}
+			live.Spec.Template.Spec.Containers = []corev1.Container{{Name: c.container, Ports: []corev1.ContainerPort{{Name: c.livePort, ContainerPort: 80}}}}
+			if c.hasConsent {
+				live.Annotations = map[string]string{v1alpha1.AnnotationAdopt: "web"}
+			}
+			got := Of(live, app).Reason
+			if !strings.Contains(got, c.want) || strings.Contains(got, "portName") != (c.want != "") {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}
