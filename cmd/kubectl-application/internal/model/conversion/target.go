@@ -2,6 +2,7 @@ package conversion
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,9 +30,25 @@ func (c *converter) target(kind *desired.Kind, object *unstructured.Unstructured
 	name := kind.Kind + " " + object.GetName()
 	normal, err := normalized(c, kind, name, c.userFields(kind, object))
 	if err != nil {
+		adviseMerging(err)
 		return nil, fmt.Errorf("%s cannot be applied as it is: %w", name, err)
 	}
 	return normal, nil
+}
+
+// adviseMerging corrects the advice for repeated list entries, which is meant for a spec. In an existing object, a client-side
+// apply that removes one of two such entries deletes both.
+func adviseMerging(err error) {
+	invalid, isInvalid := errors.AsType[*partial.InvalidError](err)
+	if !isInvalid {
+		return
+	}
+	for i, problem := range invalid.Problems {
+		if cause, isRepeated := strings.CutSuffix(problem.Message, ": remove one"); isRepeated {
+			invalid.Problems[i].Message = cause + ": merge them into one entry, and write the object with kubectl replace, " +
+				"because kubectl apply would delete both"
+		}
+	}
 }
 
 func normalized(c *converter, kind *desired.Kind, name string, content map[string]any) (*unstructured.Unstructured, error) {
