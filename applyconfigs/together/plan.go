@@ -77,8 +77,12 @@ func Plan(in Input) (*Planned, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := planner.Options{Types: in.Types, Yield: in.App.Spec.ConflictPolicy == v1alpha1.ConflictYield}
+	options := planner.Options{Types: in.Types, Yield: in.App.Spec.ConflictPolicy == v1alpha1.ConflictYield, KeepStructs: true}
 	p.Apply, err = planner.New(in.Intent, live, options)
+	if err != nil {
+		return nil, err
+	}
+	p.Apply, err = planner.WithoutEmptyStructs(p.Apply, options)
 	if err != nil {
 		return nil, err
 	}

@@ -43,7 +43,11 @@ type Child struct {
 func Check(app *v1alpha1.Application, id desired.ID, children []Child) (wait string, toDryRun []desired.ID, err error) {
 	s := set{app: app, children: children}
 	switch c := s.byID(id); {
-	case c == nil || c.isStuck():
+	case c == nil:
+		return "", nil, nil
+	case s.isBesideForeignDeployment(c): // even if the Service has conflicts, because resolving them is no remedy
+		return s.adoptionWait(), nil, nil
+	case c.isStuck():
 		return "", nil, nil
 	case !c.Row.Wanted(app):
 		return s.checkDeletion(c), nil, nil
@@ -63,7 +67,7 @@ type set struct {
 }
 
 func (s set) checkApply(c *Child) (wait string, toDryRun []desired.ID, err error) {
-	for _, rule := range []func(*Child) (string, error){s.waitForNeeded, s.waitForEntrance, s.waitForEndpoints} {
+	for _, rule := range []func(*Child) (string, error){s.waitForAdoption, s.waitForNeeded, s.waitForEntrance, s.waitForEndpoints} {
 		if wait, err := rule(c); wait != "" || err != nil {
 			return wait, nil, err
 		}

@@ -17,6 +17,35 @@ import (
 	"mycompany.io/application-operator/applyconfigs/reach"
 )
 
+// isServiceToAdopt reports whether a child is an existing Service that the Application is about to adopt. Its new selector and
+// targets need not fit the pods of a Deployment that the Application does not control.
+func (s set) isServiceToAdopt(c *Child) bool {
+	return c.Row.ID == desired.ServiceID && c.Live != nil && !metav1.IsControlledBy(c.Live, s.app)
+}
+
+// isBesideForeignDeployment reports whether a child is a Service to adopt, and the Application may not adopt the Deployment.
+func (s set) isBesideForeignDeployment(c *Child) bool {
+	deployment := s.byID(desired.DeploymentID)
+	return s.isServiceToAdopt(c) && deployment != nil && deployment.Foreign != nil
+}
+
+// waitForAdoption holds back the adoption of a Service while that of the Deployment is blocked, or the Deployment cannot be read.
+func (s set) waitForAdoption(c *Child) (string, error) {
+	deployment := s.byID(desired.DeploymentID)
+	if !s.isServiceToAdopt(c) || deployment == nil || !deployment.isStuck() {
+		return "", nil
+	}
+	isUnadopted := deployment.Live != nil && !metav1.IsControlledBy(deployment.Live, s.app)
+	if isUnadopted || deployment.ReadFailed {
+		return s.adoptionWait(), nil
+	}
+	return "", nil
+}
+
+func (s set) adoptionWait() string {
+	return "is not adopted until the Application controls Deployment " + s.app.Name
+}
+
 // waitForNeeded holds back a child until the Application controls the object that the child refers to. It also holds back
 // an entrance (a child that routes traffic to the Service, such as an HTTPRoute) until the Service has the desired port.
 func (s set) waitForNeeded(c *Child) (string, error) {

@@ -91,14 +91,18 @@ func (p *Plan) KeepReplicas(types apimanagedfields.TypeConverter, replicas int32
 // StartFromZero returns the steps of an update, changed so that they hand over the given count instead of a zero. The count
 // is applied together with the rest of the intent, so that no pod of the former template starts.
 func StartFromZero(types apimanagedfields.TypeConverter, steps []*ownership.Intent, replicas int32) ([]*ownership.Intent, error) {
-	share := len(steps) - 2 // the hand-over precedes the last step, which releases the count
-	if share < 0 || replicas == 0 {
+	if len(steps) == 0 || replicas == 0 {
 		return steps, nil
 	}
-	intent := steps[share+1]
-	if count, _ := steps[share].Value(replicasPath); count != int64(0) || steps[share].Manager() != HandoverManager(intent.Manager()) {
+	handover := HandoverManager(steps[len(steps)-1].Manager())
+	share := slices.IndexFunc(steps, func(step *ownership.Intent) bool { return step.Manager() == handover })
+	if share < 0 {
 		return steps, nil
 	}
+	if count, _ := steps[share].Value(replicasPath); count != int64(0) {
+		return steps, nil
+	}
+	intent := steps[share+1] // the step that releases the count
 	start, err := startSteps(types, intent, replicas)
 	if err != nil {
 		return steps, err

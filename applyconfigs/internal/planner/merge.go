@@ -25,6 +25,10 @@ func Merge(live ownership.Object, steps []*ownership.Intent) (*unstructured.Unst
 	if len(steps) == 1 {
 		return object, nil, nil
 	}
+	if kindOf(step).hasPods { // the API server stores no null in a built-in kind
+		object.Object, _ = ownership.Omit(object.Object, func(value any) bool { return value == nil }).(map[string]any)
+	}
+
 	// An unforced apply changes only the entry of its own manager.
 	owners := &ownership.Rewrite{}
 	for _, owner := range merged.Owners().Filter(func(e managedfields.Entry) bool { return e.Manager != step.Manager() }) {

@@ -32,8 +32,9 @@ type Plan struct {
 
 	// start is the count that replaces a zero which the plan would hand over, or 0. See KeepReplicas.
 	start int32
-	// call is Options.Call.
-	call *Call
+	// call is Options.Call, and keepStructs is Options.KeepStructs.
+	call        *Call
+	keepStructs bool
 	// unverified is set if the API server has to decide, because the ownership of Live is unknown.
 	unverified bool
 	// condensed is set if the only step stands in for several.
@@ -48,13 +49,15 @@ type Options struct {
 	Yield bool
 	// Known are the exclusions that Diagnose derived from rejected applies.
 	Known []Exclusion
+	// KeepStructs keeps a struct of a pod template that the intent empties, whereas a plain apply drops it.
+	KeepStructs bool
 	// Call is set if the plan is for a single call of package ssa, which sends it at once.
 	Call *Call
 }
 
 // New plans the applies from live, which is nil if the object does not exist, to desired. It fails if live does not fit the kind's schema.
 func New(desired *ownership.Intent, live ownership.Object, o Options) (*Plan, error) {
-	plan := &Plan{Desired: desired, Live: live, Target: desired, call: o.Call}
+	plan := &Plan{Desired: desired, Live: live, Target: desired, call: o.Call, keepStructs: o.KeepStructs}
 	plan.unverified = o.Call != nil && live != nil && !showsOwnership(live, desired.Manager())
 	return plan, plan.compute(o)
 }
@@ -62,6 +65,7 @@ func New(desired *ownership.Intent, live ownership.Object, o Options) (*Plan, er
 // Replan plans again for the desired state of an earlier plan, from a later version of the live object.
 func Replan(earlier *Plan, live ownership.Object, o Options) (*Plan, error) {
 	o.Call = earlier.call
+	o.KeepStructs = earlier.keepStructs
 	plan, err := New(earlier.Desired, live, o)
 	if err != nil {
 		return plan, err
@@ -219,7 +223,11 @@ func (s *state) addSteps(plan *Plan, exclusions []Exclusion) error {
 	if err != nil {
 		return fmt.Errorf("planning the hand-over: %w", err)
 	}
-	plan.Steps = slices.Concat(claim, handover)
+	emptying, err := s.emptyingSteps(plan)
+	if err != nil {
+		return fmt.Errorf("planning the emptied structs: %w", err)
+	}
+	plan.Steps = slices.Concat(claim, handover, emptying)
 	if !plan.Difference.Empty() {
 		plan.Steps = append(plan.Steps, target)
 	}

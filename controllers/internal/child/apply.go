@@ -167,13 +167,19 @@ func (s *Set) explainFailure(c *child) {
 		c.result.Conflicts = last.Conflicts
 	}
 
-	_, isDenied := outcome.Denial(c.result.Err)
-	isAtFirstOfSeveralSteps := c.live != nil && c.live == c.plan.Live && len(c.plan.Steps) > 1
-	if isDenied && isAtFirstOfSeveralSteps {
-		// The first of several steps changes only ownership, so a denial of that step concerns the live object.
+	if _, isDenied := outcome.Denial(c.result.Err); isDenied && c.isAtOwnershipStep() {
 		c.result.Message = "If the denial is about " + c.result.Describe() + " as it is now, " +
 			"first correct the violation in an edit of the spec that changes nothing else"
 	}
+}
+
+// isAtOwnershipStep reports whether the next of several steps changes only ownership. A denial of that step concerns the live object.
+func (c *child) isAtOwnershipStep() bool {
+	if c.live == nil || c.live != c.plan.Live || len(c.plan.Steps) <= 1 {
+		return false
+	}
+	difference, err := c.plan.Steps[0].Compare(c.live)
+	return err == nil && difference.Changed.Empty()
 }
 
 // finish schedules the retry of a decided child, and logs and counts its outcome.

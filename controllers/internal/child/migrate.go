@@ -3,6 +3,7 @@ package child
 import (
 	"context"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -10,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
@@ -23,6 +25,9 @@ import (
 // lock.
 func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
+		if s.awaitsDeployment(c) {
+			continue
+		}
 		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim} {
 			if c.decided() || c.live == nil || !c.Wanted(s.app) || s.app.Spec.Paused {
 				continue
@@ -32,6 +37,24 @@ func (s *Set) Migrate(ctx context.Context) {
 			}
 		}
 	}
+}
+
+// awaitsDeployment reports whether a child is a Service that will not be adopted, because the Deployment will not. Such a
+// Service keeps its managedFields.
+func (s *Set) awaitsDeployment(c *child) bool {
+	if c.ID != desired.ServiceID || c.live == nil || metav1.IsControlledBy(c.live, s.app) {
+		return false
+	}
+	deployment := s.byID(desired.DeploymentID)
+	if deployment.live == nil || metav1.IsControlledBy(deployment.live, s.app) {
+		return deployment.result.ReadFailed
+	}
+	intents, err := s.want.intents()
+	if err != nil {
+		return true
+	}
+	planned, err := s.planFor(deployment, intents[deployment.ID], deployment.live)
+	return err != nil || planned.Apply == nil || planned.Apply.Blocked
 }
 
 func (s *Set) foldLegacy(ctx context.Context, c *child) error {

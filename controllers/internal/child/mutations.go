@@ -75,27 +75,27 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 	if c.live == nil || isKnownUnmutated {
 		return nil, false, nil
 	}
-	difference := c.plan.Difference
-	current, err := mutationsOf(c.plan.Target, c.live, difference)
+	current, err := mutationsOf(c.plan.Target, c.live, c.plan.Difference)
 	if err != nil {
 		return nil, false, err
 	}
 	if c.mem.mutations == nil {
-		s.recoverMutations(c, difference, current)
+		s.recoverMutations(c, c.plan.Difference, current)
 	}
-
-	// Preserve the fields of the pod template that admission has mutated as before.
-	preserve = fieldpath.NewSet()
-	difference.Changed.Difference(difference.Missing).Iterate(func(path fieldpath.Path) {
-		if field := path.String(); managedfields.IsWithin(path, templatePath) && c.mem.mutations[field] == current[field] {
-			preserve.Insert(path.Copy())
-		}
-	})
+	preserve, removed := c.mutatedPodFields(current)
+	if err := s.omitEmptyStructs(c, preserve.Union(removed)); err != nil {
+		return nil, false, err
+	}
+	difference := c.plan.Difference
+	current, err = mutationsOf(c.plan.Target, c.live, difference)
+	if err != nil {
+		return nil, false, err
+	}
 	onlyMutated = len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutations, current)
 
 	// A new spec may change the pods, or only the order of a list.
 	isNewSpec := c.mem.mutatedSpec != s.want.unscaled.short()
-	difference.Changed = difference.Changed.Difference(preserve)
+	difference.Changed = difference.Changed.Difference(preserve).Difference(removed)
 	if isNewSpec && reach.ChangesPods(difference) {
 		return nil, false, nil
 	}
@@ -106,6 +106,67 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 		return nil, onlyMutated, err
 	}
 	return preserve, onlyMutated, err
+}
+
+// mutatedPodFields returns the fields of the pod template that admission has mutated as before, and those that it has removed.
+// status.mutationDigest does not cover a removal, but any other client would have taken the field's ownership away too.
+func (c *child) mutatedPodFields(current map[string]mutation) (unchanged, removed *fieldpath.Set) {
+	unchanged, removed = fieldpath.NewSet(), fieldpath.NewSet()
+	owned := c.plan.Difference.Changed.Difference(c.plan.Difference.Missing)
+	for _, path := range managedfields.LeavesWithin(owned, templatePath) {
+		field := path.String()
+		if c.mem.mutations[field] == current[field] {
+			unchanged.Insert(path)
+		}
+		if current[field].isRemoval() {
+			removed.Insert(path)
+		}
+	}
+	return unchanged, removed
+}
+
+// omitEmptyStructs plans again if the pod template differs from the spec only by mutations and by empty structs that it lacks.
+// together.Plan omits such structs only if nothing else differs, and it does not know the mutations.
+func (s *Set) omitEmptyStructs(c *child, mutated *fieldpath.Set) error {
+	intent := c.plan.Desired
+	empty := fieldpath.NewSet()
+	for _, path := range managedfields.LeavesWithin(c.plan.Difference.Changed, templatePath) {
+		value, _ := intent.Value(path)
+		if fields, isObject := value.(map[string]any); isObject && len(fields) == 0 {
+			empty.Insert(path)
+		}
+	}
+	mutated = mutated.Difference(empty)
+	if empty.Empty() || mutated.Empty() {
+		return nil
+	}
+	defaults := intent.Fields().Difference(intent.WithoutDefaults(intent.Fields()))
+
+	// Plan as if the spec had admission's values.
+	admitted, err := intent.WithoutFields(mutated)
+	if err == nil {
+		admitted, err = admitted.WithLive(c.live, mutated)
+	}
+	if err != nil {
+		return err
+	}
+	admitted = admitted.WithDefaults(defaults)
+	planned, err := s.planFor(c, admitted, c.live)
+	if err != nil || planned.Apply.Desired == admitted {
+		return err
+	}
+
+	// That plan has omitted the structs. Give it the spec's values back.
+	intent, err = planned.Apply.Desired.WithLive(intent.Object(), mutated)
+	if err != nil {
+		return err
+	}
+	planned, err = s.planFor(c, intent.WithDefaults(defaults), c.live)
+	if err != nil {
+		return err
+	}
+	c.setPlan(planned.Apply)
+	return nil
 }
 
 // hasLiveOrder reports whether the desired lists are in the same order as the live ones. The plan's own difference does

@@ -76,14 +76,30 @@ func (s *Set) plan(c *child) error {
 			c.result.Outcome = outcome.NameTaken
 			return nil
 		}
+	case c.ID == desired.ServiceID && planned.Verdict.Decision == adoption.Adopt:
+		// Beside a foreign Deployment, the Service waits and reports no conflict.
+		c.result.Live = c.live
+		v, err := s.check(c)
+		c.result.Live = nil
+		if err != nil {
+			return err
+		}
+		if v.wait != "" {
+			c.setWaiting(v.wait)
+			return nil
+		}
 	}
 
-	c.plan = planned.Apply
 	c.result.Intent = intents[c.ID]
 	c.result.Live = c.live
-	c.result.Conflicts = c.plan.Conflicts
-	c.result.Difference = c.plan.Difference
+	c.setPlan(planned.Apply)
 	return nil
+}
+
+func (c *child) setPlan(plan *ssa.Plan) {
+	c.plan = plan
+	c.result.Conflicts = plan.Conflicts
+	c.result.Difference = plan.Difference
 }
 
 // planFor calls together.Plan with the settings and the memory of the operator.

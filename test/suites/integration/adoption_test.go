@@ -113,6 +113,36 @@ var _ = Describe("An existing object with the adopt annotation", suite.Core, fun
 			adoptableSpec, And(ContainSubstring("cannot be adopted"), ContainSubstring("already controlled by ConfigMap gateway"))),
 	)
 
+	DescribeTable("is not adopted if it is a Service whose Deployment", func(ctx SpecContext, hasConsent bool, first, reason string) {
+		const fitting = `port: 8080, expose: ClusterIP, selector: {matchLabels: {app: web}}, containerName: a, portName: ""`
+		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
+		Expect(env.RestartOperator(ctx, append(operatorFlags, "--one-time-field-managers=kubectl-create,kubectl-expose")...)).To(Succeed())
+		kubectl(ctx, "create", "deployment", web, "--image=a:1", "--port=8080")
+		kubectl(ctx, "expose", "deployment", web, "--port=8080")
+		consentTo(ctx, web, "service/web")
+		if hasConsent {
+			consentTo(ctx, web, "deployment/web")
+		}
+		pods, before := mustGet(ctx, deployment).Spec.Template, snapshot(mustGet(ctx, service))
+
+		write(ctx, "{"+strings.Replace(first, "FITTING", fitting, 1)+"}")
+		const wait = "Service web is not adopted until the Application controls Deployment web"
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", reason, ContainSubstring(wait)))
+		waitForQuiet()
+		Expect(snapshot(mustGet(ctx, service))).To(Equal(before))
+		Expect(mustGet(ctx, application).Status.Conflicts).NotTo(ContainElement(HaveField("Kind", "Service")))
+
+		By("correcting the spec, which adopts both and keeps the pods")
+		consentTo(ctx, web, "deployment/web")
+		given(ctx, "{image: 'a:1', "+fitting+"}")
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
+		Expect(mustGet(ctx, deployment).Spec.Template).To(BeComparableTo(pods))
+	},
+		Entry("lacks the consent", false, "image: 'a:1', FITTING", v1alpha1.ReasonResourceExists),
+		Entry("does not fit", true, "image: 'a:1', port: 8080, expose: ClusterIP", v1alpha1.ReasonResourceExists),
+		Entry("has a conflict", true, "image: 'a:2', FITTING", v1alpha1.ReasonFieldConflict),
+	)
+
 	It("is not adopted when the annotation is on the Application instead of the object", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", adoptableSpec)
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(

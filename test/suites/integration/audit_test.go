@@ -125,7 +125,10 @@ func expectApplyEntry(apply cluster.Event) {
 }
 
 // intentionallyEmpty lists the fields that some test sets to an empty value in a partial object.
-var intentionallyEmpty = []string{"annotations", "args", "emptyDir", "nodeSelector", "securityContext", "tolerations"}
+var intentionallyEmpty = []string{
+	"affinity", "annotations", "args", "capabilities", "dnsConfig", "emptyDir", "labelSelector", "lifecycle", "nodeAffinity", "nodeSelector",
+	"podAffinity", "podAntiAffinity", "projected", "rollingUpdate", "seLinuxOptions", "securityContext", "tolerations", "windowsOptions",
+}
 
 // expectNoEmptyValues asserts that an apply contains no null, empty map or empty list. The operator would own each of
 // them.
@@ -138,9 +141,13 @@ func expectNoEmptyValues(body map[string]any, patch cluster.Event) {
 	// An apply to an existing child may repeat an empty live value in order to remove it. A creation has version 1.
 	isUpdate := version != "" && version != "1"
 	walk("", body, func(path string, value any) {
-		name := path[strings.LastIndex(path, ".")+1:]
+		names := strings.Split(path, ".")
+		name := names[len(names)-1]
 		if slices.Contains(intentionallyEmpty, name) || isUpdate && name == "resources" {
 			return
+		}
+		if isUpdate && value == nil && slices.Contains(intentionallyEmpty, names[len(names)-2]) {
+			return // the nulls of its former fields keep an emptied struct
 		}
 		switch v := value.(type) {
 		case nil:

@@ -182,6 +182,52 @@ var _ = Describe("The values that admission has set in a pod template", func() {
 		}
 	})
 
+	It("stay beside a removed field, through an added empty struct and an edit while no operator runs", func(ctx SpecContext) {
+		var isLater atomic.Bool
+		rewriteDeployments(ctx, func(d *appsv1.Deployment) {
+			digest := "@sha256:a"
+			if isLater.Load() {
+				digest = "@sha256:b"
+			}
+			mutationRow{mutation: valueMutation}.mutate(d, digest)
+			delete(d.Spec.Template.Spec.Containers[0].Resources.Limits, corev1.ResourceCPU)
+		})
+		Eventually(ctx, probedImage).Should(HaveSuffix("@sha256:a"))
+		edits := map[string]string{"policy": "conflictPolicy: Yield", "delay": "minReadySeconds: 5", "struct": "securityContext: {}"}
+		expectImage := func(name, image string) {
+			GinkgoHelper()
+			Eventually(ctx, applicationNamed(name)).Should(haveCondition("Synced", "True", "FieldsMutated"), name)
+			Expect(containerOf(name)(ctx).Image).To(Equal(image), name)
+		}
+		for _, prefix := range []string{"up-", "down-"} {
+			for name := range edits {
+				writeNamed(ctx, prefix+name, "image: registry.example/web:1, resources: {limits: {cpu: 1, memory: 1Gi}}")
+				expectImage(prefix+name, "registry.example/web:1@sha256:a")
+			}
+		}
+		waitForQuiet()
+
+		isLater.Store(true)
+		for name, fields := range edits {
+			patchSpec(ctx, "up-"+name, fields)
+			expectImage("up-"+name, "registry.example/web:1@sha256:a")
+		}
+		whileOperatorIsDown(ctx, func() {
+			for name, fields := range edits {
+				patchSpec(ctx, "down-"+name, fields)
+			}
+		})
+		waitForQuiet()
+		for _, prefix := range []string{"up-", "down-"} {
+			for name := range edits {
+				expectImage(prefix+name, "registry.example/web:1@sha256:a")
+				Expect(containerOf(prefix+name)(ctx).SecurityContext).To(BeNil(), prefix+name)
+				patchSpec(ctx, prefix+name, "image: registry.example/web:2")
+				expectImage(prefix+name, "registry.example/web:2@sha256:b")
+			}
+		}
+	})
+
 	It("hide no release and no other client's change, whether or not the operator runs", func(ctx SpecContext) {
 		rewriteDeployments(ctx, func(d *appsv1.Deployment) {
 			useMirror(&d.Spec.Template.Spec.Containers[0])

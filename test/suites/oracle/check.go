@@ -24,6 +24,12 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 		metav1.GetControllerOf(s.children[service]) == nil && strings.Contains(fmt.Sprint(s.app.Object["status"]), "during a restore") {
 		pods = verdict{reason: reasonResourceExists, exists: new(false)} // the Service looks restored, so the operator waits for the Deployment's restore
 	}
+	if awaitsDeployment(s) && !ports.contradictory {
+		ports.applied, ports.unmigrated = nil, false
+		if pods.reason == reasonResourceExists {
+			ports = verdict{reason: reasonSynced} // the Service reports no conflict either
+		}
+	}
 	waits := len(ports.conflicts) > 0 && deploymentUpdateBreaksPort(s, pods.applied, ports.applied)
 	if waits {
 		pods.applied, pods.reason = nil, reasonFieldConflict // the Deployment waits until the Service's conflict ends
@@ -46,6 +52,15 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 	}
 	problems = append(problems, checkStatus(s.app, verdicts)...)
 	return append(problems, checkApplicationFields(s.app)...)
+}
+
+// awaitsDeployment reports whether the Application may adopt the Service, but does not control the existing Deployment.
+func awaitsDeployment(s snapshot) bool {
+	pods, ports := s.children[deployment], s.children[service]
+	if pods == nil || ports == nil || desiredFields(s.app, service) == nil {
+		return false
+	}
+	return !controls(s.app, pods) && !controls(s.app, ports) && adoptable(s.app, ports)
 }
 
 // serviceUpdateBreaksPort reports whether updating the Service would change a targetPort that reaches the live pods to

@@ -438,6 +438,35 @@ $`
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
+	It("advises merging two host aliases of one address, after which the import succeeds", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		setAliases := func(aliases string) {
+			mustKubectl(ctx, "patch", "deployment/web", "--type=merge", "--patch=spec: {template: {spec: {hostAliases: "+aliases+"}}}")
+		}
+		setAliases("[{ip: 192.0.2.1, hostnames: [a]}, {ip: 192.0.2.1, hostnames: [b]}]")
+		Expect(plugin(ctx, "import", "web").stderr).To(And(ContainSubstring("merge them"), ContainSubstring("kubectl replace")))
+		setAliases("[{ip: 192.0.2.1, hostnames: [a, b]}]")
+		Expect(succeeds(ctx, "import", "web")).To(ContainSubstring("192.0.2.1"))
+	})
+
+	It("leaves a Service to its managers while its Deployment cannot be adopted, and then adopts both", func(ctx SpecContext) {
+		mustKubectl(ctx, "create", "deployment", "web", "--image=a:1", "--port=8080")
+		mustKubectl(ctx, "expose", "deployment", "web", "--port=8080")
+		mustKubectl(ctx, "annotate", "deployment/web", "service/web", v1alpha1.AnnotationAdopt+"=web")
+		before := theService(ctx)
+		applySpec(ctx, "{image: 'a:1', port: 8080, expose: ClusterIP}")
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
+
+		listed := plugin(ctx, "conflicts", "web")
+		Expect(listed.stderr).To(ContainSubstring("is not adopted until the Application controls Deployment web"))
+		Expect(listed.stdout).NotTo(ContainSubstring("take"))
+		plugin(ctx, "take", "web", "--all", "--yes")
+		Expect(theService(ctx)).To(BeComparableTo(before))
+
+		givenSynced(ctx, `{image: 'a:1', port: 8080, expose: ClusterIP, selector: {matchLabels: {app: web}}, containerName: a, portName: ""}`)
+		Expect(theService(ctx).Spec).To(BeComparableTo(before.Spec))
+	})
+
 	It("does not offer to adopt a Deployment that has another controller", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "owner", Namespace: namespace}}

@@ -177,6 +177,8 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 		Entry("a change of the number, the order and the count of the additional ports",
 			"image: 'a:1', port: 8080, additionalPorts: [{name: grpc, port: 9000, servicePort: 90}, {port: 53, protocol: UDP}], "+exposed,
 			broken+", port: 8080, additionalPorts: [{name: new, port: 1, servicePort: 1}, {name: grpc, port: 9001, servicePort: 90}], "+exposed),
+		Entry("a field in an empty struct", "image: 'a:1', securityContext: {}", broken+", securityContext: {runAsNonRoot: true}"),
+		Entry("an empty struct that the operator has left out", "image: 'a:1'", broken, broken+", securityContext: {}"),
 		Entry("a change of a volume's ConfigMap", "image: 'a:1', volumes: [{name: v, configMap: {name: c-1}}]",
 			"image: 'a:1', volumes: [{name: v, configMap: {name: c-2}}]"),
 		Entry("two failing releases under the strategy Recreate", "image: 'a:1', deployment: {spec: {strategy: {type: Recreate}}}",

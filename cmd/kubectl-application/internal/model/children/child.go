@@ -1,6 +1,8 @@
 package children
 
 import (
+	"cmp"
+
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -14,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
@@ -31,6 +34,8 @@ type Child struct {
 	Live *unstructured.Unstructured
 	// DryRunApply sends an apply of the operator to the API server as a dry run. If it is nil, no dry runs are sent.
 	DryRunApply func(*unstructured.Unstructured) error
+	// Wait is the reason why the operator does not adopt the child yet, or empty. See WaitFor.
+	Wait string
 
 	// unyielded is Intent before its defaults have given way to other managers, or nil if that is unknown. The plan
 	// starts from it, because the operator may take over the fields of those managers first.
@@ -97,7 +102,19 @@ func (c *Child) SkipReason() string {
 	if c.Live == nil {
 		return ""
 	}
-	return printable.Text(c.Verdict(c.Live).Reason)
+	return printable.Text(cmp.Or(c.Verdict(c.Live).Reason, c.Wait))
+}
+
+// WaitFor sets Wait if the operator does not adopt the child, because it may not adopt the Deployment.
+func (c *Child) WaitFor(deployment *Child) (err error) {
+	if c.Object != appobject.Service || !c.IsManaged() || deployment.SkipReason() == "" || metav1.IsControlledBy(deployment.Live, c.App) {
+		return nil
+	}
+	c.Wait, _, err = together.Check(c.App, desired.ServiceID, []together.Child{
+		{Row: deployment.Object.Row(), Foreign: deployment.Live},
+		{Row: c.Object.Row(), Child: reach.Child{Live: c.Live}},
+	})
+	return err
 }
 
 // Verdict decides whether the Application may manage or adopt an object that has the child's name.

@@ -10,7 +10,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 )
 
 // restore plans the rollback to one revision.
@@ -56,6 +58,9 @@ func (p *Plan) compute(readSchema schemaReader) error {
 	p.edited = e.edited
 	p.after = e.child
 	p.Steps = e.steps()
+	if err := p.dropStepsWithoutEffect(); err != nil {
+		return err
+	}
 	p.Warnings = append(p.Warnings, e.warnings...)
 	p.findClaims()
 	if len(p.Steps) == 0 {
@@ -65,6 +70,26 @@ func (p *Plan) compute(readSchema schemaReader) error {
 		return err
 	}
 	return p.checkService()
+}
+
+// dropStepsWithoutEffect leaves the spec as it is if the rollback would only add or remove empty structs, and keep the pods.
+func (p *Plan) dropStepsWithoutEffect() error {
+	hasValue := func(step spec.Step) bool { return !isEmptyStruct(step.Before) && !isEmptyStruct(step.After) }
+	if len(p.Steps) == 0 || slices.ContainsFunc(p.Steps, hasValue) {
+		return nil
+	}
+	// The current spec must keep the pods too. Otherwise the steps undo an edit that is still pending.
+	for _, child := range []*children.Child{p.after, p.child} {
+		next, err := child.Merged()
+		if err != nil {
+			return err
+		}
+		if len(templateOf(next.Object).changesTo(p.live)) > 0 {
+			return nil
+		}
+	}
+	p.edited, p.after, p.Steps = p.State.Application, p.child, nil
+	return nil
 }
 
 // mainContainer returns the name of the revision's container that spec.image is to describe.

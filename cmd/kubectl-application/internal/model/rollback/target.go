@@ -52,6 +52,9 @@ func (p *Plan) target(main string) (template, error) {
 
 // value returns the value that the spec must give a field, or nil.
 func (s *selection) value(path fieldpath.Path, v versions) any {
+	if v.live == nil && v.old == nil && isEmptyStruct(v.desired) {
+		return nil // the operator has left it out, but would add it along with any other change of the pods
+	}
 	if reflect.DeepEqual(v.live, v.old) {
 		if s.isApplied || reflect.DeepEqual(v.desired, v.old) {
 			return v.desired // the spec leads to the revision's value, if only through admission or another manager
@@ -90,6 +93,8 @@ func (s *selection) whole(path fieldpath.Path, v versions) any {
 		return s.skip(path, v, "skipped: managed by "+writer)
 	case hasUnmanagedValue && wasNotInSpec:
 		return s.skip(path, v, "not set by the spec")
+	case v.live == nil && isEmptyStruct(v.desired) && reflect.DeepEqual(v.desired, v.old):
+		return v.old // the operator adds it along with any other change of the pods
 	case reflect.DeepEqual(v.desired, v.old) && v.desired != nil && s.isApplied:
 		return s.skip(path, v, "changed by admission")
 	case v.desired == nil && !isUnmanaged && s.isApplied && s.State.HasUnknownFields:

@@ -54,6 +54,17 @@ func (t template) changesTo(other template) []change {
 	return changesBetween(templatePath, t.at(templatePath), other.at(templatePath))
 }
 
+// isEmptyStruct reports whether a value is an object that contains nothing but empty objects.
+func isEmptyStruct(content any) bool {
+	fields, isObject := content.(map[string]any)
+	for _, part := range fields {
+		if !isEmptyStruct(part) {
+			return false
+		}
+	}
+	return isObject
+}
+
 // withoutDefaults returns a copy of the value of a Deployment's field without server defaults. A port always gets its
 // protocol, which is a part of its key.
 func withoutDefaults(path fieldpath.Path, content any) any {

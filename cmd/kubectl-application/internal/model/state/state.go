@@ -106,6 +106,11 @@ func of(
 				child = planned
 			}
 		}
+		if s.Deployment != nil { // the Deployment is the first child
+			if err := child.WaitFor(s.Children[0]); err != nil {
+				return nil, err
+			}
+		}
 		if child.Intent != nil || child.Live != nil {
 			s.Children = append(s.Children, child)
 		}

@@ -24,6 +24,9 @@ func Children(ctx context.Context, c *kube.Client, application *unstructured.Uns
 	if err != nil {
 		return nil, err
 	}
+	for _, child := range s.Children {
+		child.Wait = "" // an import gives the Deployment its consent too
+	}
 	return slices.DeleteFunc(s.Children, func(child *children.Child) bool { return child.Intent == nil }), errors.Join(s.Err(), s.Invalid)
 }
 

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -55,10 +56,8 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed b
 
 // add plans the adoption of a child that has no owner.
 func (r *Restored) add(child *children.Child) error {
-	consenting := *child
-	consenting.Live = WithConsent(child.Live, child.App)
-	if skipReason := consenting.SkipReason(); skipReason != "" {
-		return fmt.Errorf("%s %s", child.Reference(), skipReason)
+	if verdict := child.Verdict(WithConsent(child.Live, child.App)); !verdict.MayTouch() {
+		return fmt.Errorf("%s %s", child.Reference(), printable.Text(verdict.Reason))
 	}
 	difference, err := child.Intent.Compare(child.Live)
 	if err != nil {
