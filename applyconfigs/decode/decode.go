@@ -30,6 +30,9 @@ func Spec(data []byte) (v1alpha1.ApplicationSpec, Unread) {
 	if policy := spec.ConflictPolicy; policy != "" && policy != v1alpha1.ConflictAbort && policy != v1alpha1.ConflictYield {
 		unread = append(unread, Field{Path: "spec.conflictPolicy", Unknown: true, value: string(policy)})
 	}
+	if policy := spec.HotfixPolicy; policy != "" && policy != v1alpha1.HotfixShare && policy != v1alpha1.HotfixAbsorb {
+		unread = append(unread, Field{Path: "spec.hotfixPolicy", Unknown: true, value: string(policy)})
+	}
 	if policy := spec.DeletionPolicy; policy != "" && policy != v1alpha1.DeletionDelete && policy != v1alpha1.DeletionOrphan {
 		unread = append(unread, Field{Path: "spec.deletionPolicy", Unknown: true, value: string(policy)})
 	}

@@ -4,6 +4,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
@@ -22,6 +23,9 @@ func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
 	for _, entry := range managed {
 		if entry.Manager == record.Operator || entry.Manager == record.Handover {
 			continue
+		}
+		if entry.IsOneTime() && s.app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+			continue // the operator drops this claim before its next apply
 		}
 		entry.Fields.Intersection(own).Iterate(func(path fieldpath.Path) {
 			if source, exists := s.Of(kind, path); exists && source.Held && !s.isReserved(kind, path) {

@@ -18,7 +18,7 @@ import (
 )
 
 func TestEverySpecFieldIsAShortFieldOrListedAsAnother(t *testing.T) {
-	got := []string{"autoscaling", "conflictPolicy", "deletionPolicy", "deployment", "disruptionBudget", "paused", "route", "service"}
+	got := []string{"autoscaling", "conflictPolicy", "deletionPolicy", "deployment", "disruptionBudget", "hotfixPolicy", "paused", "route", "service"}
 	for _, field := range desired.ShortFields(application(v1alpha1.ApplicationSpec{})) {
 		got = append(got, field.Name)
 	}

@@ -1624,6 +1624,9 @@ var schemaYAML = typed.YAMLObject(`types:
           - name: expose
             type:
               scalar: string
+          - name: hotfixPolicy
+            type:
+              scalar: string
           - name: image
             type:
               scalar: string

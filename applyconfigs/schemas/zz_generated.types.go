@@ -1638,6 +1638,7 @@ var types = []schema.TypeDef{
 				}, ElementRelationship: "atomic"}}}},
 			}}}}, ElementRelationship: "atomic"}}}},
 			{Name: "expose", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			{Name: "hotfixPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "image", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "imagePullPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "imagePullSecrets", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{

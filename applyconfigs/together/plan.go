@@ -100,7 +100,7 @@ func Ignores(app *v1alpha1.Application, row *desired.Child, live metav1.Object) 
 }
 
 // migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
-// and has dropped the claim of a retired autoscaler. It returns the object itself if neither is pending.
+// and has dropped the claims of a retired autoscaler and of absorbed hotfixes. It returns the object itself if none of that is pending.
 func (in *Input) migrated() (ownership.Object, error) {
 	live := in.Live
 	isPaused := in.App.Spec.Paused && !in.Resume
@@ -112,20 +112,17 @@ func (in *Input) migrated() (ownership.Object, error) {
 		return nil, err
 	}
 	if folded != nil {
-		live = withEntries(live, folded)
+		live = takeover.WithEntries(live, folded)
 	}
 	if in.RetiredScaler && in.Row.ID == desired.DeploymentID && metav1.IsControlledBy(live, in.App) {
 		if entries, isClaimed := record.WithoutScalerClaim(in.Intent, live); isClaimed {
-			live = withEntries(live, entries)
+			live = takeover.WithEntries(live, entries)
 		}
 	}
+	if in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+		return takeover.Absorb(in.Types, in.Intent, live)
+	}
 	return live, nil
-}
-
-func withEntries(live ownership.Object, entries []metav1.ManagedFieldsEntry) ownership.Object {
-	changed, _ := live.DeepCopyObject().(ownership.Object)
-	changed.SetManagedFields(entries)
-	return changed
 }
 
 // startReplicas returns the count with which a new Deployment starts if the spec sets none. For an existing one, it is

@@ -386,6 +386,12 @@ type ApplicationSpec struct {
 	// +optional
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
+	// hotfixPolicy specifies what happens to a field of a child that a kubectl command, such as set, scale or edit, has
+	// changed, once the spec has the same value. With Share, the default, kubectl keeps owning the field, so the next change of
+	// it conflicts. With Absorb, the operator becomes its only owner. A value that no spec has had stays a conflict.
+	// +optional
+	HotfixPolicy HotfixPolicy `json:"hotfixPolicy,omitempty"`
+
 	// deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.
 	// Orphan keeps them and removes their owner reference; for this, the operator adds a finalizer to the Application.
 	// +optional
@@ -454,6 +460,18 @@ const (
 	ConflictAbort ConflictPolicy = "Abort"
 	// ConflictYield omits the conflicting fields and applies all others.
 	ConflictYield ConflictPolicy = "Yield"
+)
+
+// HotfixPolicy specifies whether kubectl's commands keep owning a field once the spec has their value.
+//
+// +kubebuilder:validation:Enum=Share;Absorb
+type HotfixPolicy string
+
+const (
+	// HotfixShare leaves kubectl an owner of the field, as Server-Side Apply does.
+	HotfixShare HotfixPolicy = "Share"
+	// HotfixAbsorb makes the operator the only owner of the field.
+	HotfixAbsorb HotfixPolicy = "Absorb"
 )
 
 // DeletionPolicy specifies whether the children are deleted with their Application.

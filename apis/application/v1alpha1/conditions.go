@@ -61,8 +61,8 @@ const (
 	// ReasonFieldsRetained: fields that the spec no longer sets stay in a child, since other managers own them as well. Only an Event
 	// reports this.
 	ReasonFieldsRetained = "FieldsRetained"
-	// ReasonClaimDropped: the operator removed the claims of a manager in --one-time-field-managers, because the spec has
-	// the same values. Only an Event reports this.
+	// ReasonClaimDropped: the operator removed the claims of kubectl under hotfixPolicy Absorb, or those of a manager in
+	// --one-time-field-managers, because the spec has or had the same values. Only an Event reports this.
 	ReasonClaimDropped = "ClaimDropped"
 	// ReasonPodsFailing: the containers of a new revision cannot run, or its pods stopped serving soon after the rollout.
 	// Only an Event reports this, once for each revision.

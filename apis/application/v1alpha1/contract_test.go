@@ -59,6 +59,8 @@ var contract = map[string]struct{ got, want string }{
 	"ConflictAbort":  {string(v1alpha1.ConflictAbort), "Abort"},
 	"ConflictYield":  {string(v1alpha1.ConflictYield), "Yield"},
 	"DeletionDelete": {string(v1alpha1.DeletionDelete), "Delete"},
+	"HotfixShare":    {string(v1alpha1.HotfixShare), "Share"},
+	"HotfixAbsorb":   {string(v1alpha1.HotfixAbsorb), "Absorb"},
 	"DeletionOrphan": {string(v1alpha1.DeletionOrphan), "Orphan"},
 
 	"PhasePending": {string(v1alpha1.PhasePending), "Pending"},
@@ -148,7 +150,7 @@ func TestJSONNamesOfFieldsAreStable(t *testing.T) {
 			"podAnnotations podSecurityContext nodeSelector tolerations affinity topologySpreadConstraints terminationGracePeriodSeconds priorityClassName " +
 			"strategy revisionHistoryLimit progressDeadlineSeconds minReadySeconds " +
 			"replicas port portName protocol servicePort servicePortName appProtocol nodePort additionalPorts targetPortsByNumber expose serviceName " +
-			"serviceLabels serviceAnnotations autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
+			"serviceLabels serviceAnnotations autoscaling disruptionBudget route selector conflictPolicy hotfixPolicy deletionPolicy paused deployment service"},
 		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address optionalChildren deploymentStatus history " +
 			"mutationDigest serviceStatus conditions conflictCount conflicts"},
 		{reflect.TypeFor[v1alpha1.Port](), "name port protocol servicePort servicePortName appProtocol nodePort"},

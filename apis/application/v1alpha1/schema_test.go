@@ -29,7 +29,7 @@ func TestOptionalFieldsAcceptNull(t *testing.T) {
 	spec := c.structural.Properties["spec"]
 	walk("spec", &spec)
 	for _, null := range []string{
-		"env:", "resources:", "port:", "expose:", "conflictPolicy:", "deletionPolicy:", "imagePullPolicy:", "deployment:", "service:",
+		"env:", "resources:", "port:", "expose:", "conflictPolicy:", "hotfixPolicy:", "deletionPolicy:", "imagePullPolicy:", "deployment:", "service:",
 		"env: [{name: A, value: , valueFrom: }]", "resources: {limits: {cpu: }, requests: }", "livenessProbe: {httpGet: {port: 80, scheme: }, exec: , periodSeconds: }",
 		"port: 80, expose: ClusterIP, service: ", "livenessProbe: , readinessProbe: , startupProbe: ",
 	} {

@@ -151,6 +151,10 @@ type ApplicationSpecApplyConfiguration struct {
 	// its owner gives it up. Even with Yield, the Deployment is not updated if an old container would have to stay in
 	// place of a new one. With either policy, status.conflicts lists the fields.
 	ConflictPolicy *applicationv1alpha1.ConflictPolicy `json:"conflictPolicy,omitempty"`
+	// hotfixPolicy specifies what happens to a field of a child that a kubectl command, such as set, scale or edit, has
+	// changed, once the spec has the same value. With Share, the default, kubectl keeps owning the field, so the next change of
+	// it conflicts. With Absorb, the operator becomes its only owner. A value that no spec has had stays a conflict.
+	HotfixPolicy *applicationv1alpha1.HotfixPolicy `json:"hotfixPolicy,omitempty"`
 	// deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.
 	// Orphan keeps them and removes their owner reference; for this, the operator adds a finalizer to the Application.
 	DeletionPolicy *applicationv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
@@ -656,6 +660,14 @@ func (b *ApplicationSpecApplyConfiguration) WithSelector(value *metav1.LabelSele
 // If called multiple times, the ConflictPolicy field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithConflictPolicy(value applicationv1alpha1.ConflictPolicy) *ApplicationSpecApplyConfiguration {
 	b.ConflictPolicy = &value
+	return b
+}
+
+// WithHotfixPolicy sets the HotfixPolicy field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the HotfixPolicy field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithHotfixPolicy(value applicationv1alpha1.HotfixPolicy) *ApplicationSpecApplyConfiguration {
+	b.HotfixPolicy = &value
 	return b
 }
 

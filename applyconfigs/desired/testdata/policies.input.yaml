@@ -7,4 +7,5 @@ metadata:
 spec:
   image: registry.example/web:1.4
   conflictPolicy: Yield
+  hotfixPolicy: Absorb
   deletionPolicy: Orphan

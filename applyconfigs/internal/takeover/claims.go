@@ -23,10 +23,7 @@ import (
 func Claims(
 	intent *ownership.Intent, live ownership.Object, self managedfields.Manager, selected func(managedfields.Manager) bool, fields *fieldpath.Set,
 ) (managedfields.Entries, error) {
-	candidates := managedfields.Recorded(live).Filter(func(e managedfields.Entry) bool {
-		return e.Manager != self && e.Manager != planner.HandoverManager(self) && (e.Subresource == "status") == (self.Subresource == "status") &&
-			selected(e.Manager) && !e.Fields.Leaves().Intersection(fields).Empty()
-	})
+	candidates := candidatesFor(live, self, selected, fields)
 	if len(candidates) == 0 {
 		return nil, nil
 	}
@@ -39,12 +36,28 @@ func Claims(
 		return nil, err
 	}
 	matches := func(path fieldpath.Path) bool {
-		return intent.Fields().Has(path) && !managedfields.Holds(difference.Changed, path)
+		return fields.Has(path) && intent.Fields().Has(path) && !managedfields.Holds(difference.Changed, path)
 	}
+	return reduce(candidates, intent.Fields(), matches, valueAt), nil
+}
+
+// candidatesFor returns the entries of the selected managers that own one of the fields.
+func candidatesFor(live metav1.Object, self managedfields.Manager, selected func(managedfields.Manager) bool, fields *fieldpath.Set) managedfields.Entries {
+	return managedfields.Recorded(live).Filter(func(e managedfields.Entry) bool {
+		return e.Manager != self && e.Manager != planner.HandoverManager(self) && (e.Subresource == "status") == (self.Subresource == "status") &&
+			selected(e.Manager) && !e.Fields.Leaves().Intersection(fields).Empty()
+	})
+}
+
+// reduce returns the entries with only the fields that match, and the defaults, keys and parents that go with them. The
+// argument applied has all the fields that the applier sets.
+func reduce(
+	candidates managedfields.Entries, applied *fieldpath.Set, matches func(fieldpath.Path) bool, valueAt func(fieldpath.Path) (any, bool),
+) managedfields.Entries {
 	var claims managedfields.Entries
 	for _, entry := range candidates {
 		matching, kept, released := fieldpath.NewSet(), fieldpath.NewSet(), fieldpath.NewSet()
-		entry.Fields.Leaves().Intersection(fields).Iterate(func(path fieldpath.Path) {
+		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
 			if matches(path) {
 				matching.Insert(path.Copy())
 			}
@@ -55,7 +68,7 @@ func Claims(
 			// The intent may omit a key that has a default, such as the protocol of a port.
 			isKey := ownership.IsKey(path) && managedfields.Holds(matching, parent)
 			// If only a list key matches, a default such as emptyDir was the manager's own choice, so its claim stays.
-			isDefault := !managedfields.Holds(intent.Fields(), path) && IsDefault(path, value) &&
+			isDefault := !managedfields.Holds(applied, path) && IsDefault(path, value) &&
 				slices.ContainsFunc(managedfields.LeavesWithin(matching, parent), func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
 			if !isKey && !isDefault {
 				kept.Insert(path.Copy())
@@ -75,7 +88,7 @@ func Claims(
 			claims = append(claims, entry)
 		}
 	}
-	return claims, nil
+	return claims
 }
 
 // Move returns the managedFields of an object with the claims dropped, and the given fields added to another manager.

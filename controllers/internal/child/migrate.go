@@ -28,7 +28,7 @@ func (s *Set) Migrate(ctx context.Context) {
 		if s.awaitsDeployment(c) {
 			continue
 		}
-		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim} {
+		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim, s.absorbHotfixes} {
 			if c.decided() || c.live == nil || !c.Wanted(s.app) || s.app.Spec.Paused {
 				continue
 			}

@@ -32,6 +32,8 @@ func sourceOf(sources *desired.Sources, c *outcome.Result, conflict ownership.Co
 const (
 	takeField   = "take the field (kubectl application take)"
 	takeOrYield = takeField + " if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
+
+	removeDuplicates = "remove the duplicates from the live list, keeping the entry that matches the spec"
 )
 
 // remedies lists the ways to resolve the conflict on one field.
@@ -102,7 +104,7 @@ func wayToSet(source desired.Source, c *outcome.Result, valueAt liveValue, confl
 	case !exists:
 		return "" // the value is gone but its owner remains, so every value conflicts
 	case conflict.IsRepeated():
-		return "remove the duplicates from the live list, keeping the entry that matches the spec"
+		return removeDuplicates
 	case source.Partial != "":
 		return fmt.Sprintf("set it in %s to the live value", source.Partial)
 	case !source.Copied: // the conflicting field may be the port's name
@@ -148,43 +150,8 @@ func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
 	return way
 }
 
-// areOneTime reports whether kubectl commands have caused all of the conflicts.
-func areOneTime(conflicts []ownership.Conflict) bool {
-	return !slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return !c.Owner().IsOneTime() })
-}
-
-// entryRemoval returns the steps that end the claims of one-time managers without the plugin. Such a manager never releases
-// a field, so an equal value in the spec alone would only postpone the conflict. The index of its entry changes, and is not named.
-func entryRemoval(kind string, owners []ownership.Conflict) string {
-	manager := "that manager"
-	if slices.ContainsFunc(owners, func(c ownership.Conflict) bool { return c.Owner() != owners[0].Owner() }) {
-		manager = "each manager"
-	}
-	return fmt.Sprintf("first put every value of %s that should stay into the spec; then remove its entry from the %s's metadata.managedFields",
-		manager, kind)
-}
-
-// portAdvice says which field of the spec keeps a live port, if one conflicts. The wrong field would change the port of the pods.
-func portAdvice(sources *desired.Sources, result *outcome.Result) string {
-	for _, conflict := range firstOf(result.Conflicts, maxConflicts) {
-		source, exists := sourceOf(sources, result, conflict)
-		if !exists || conflict.Against == "" || source.Copied || !source.Held {
-			continue
-		}
-		if way := wayToSetPort(source, result.Kind, conflict); way != "" {
-			return "To keep the port, " + way
-		}
-	}
-	return ""
-}
-
 // advice returns the remedies for all conflicts of a child.
 func advice(sources *desired.Sources, result *outcome.Result) string {
-	if areOneTime(result.Conflicts) {
-		remedy := "To resolve this, " + entryRemoval(result.Kind, result.Conflicts) + "; or use kubectl application keep or take"
-		return sentences(remedy, portAdvice(sources, result))
-	}
-
 	var ways []string
 	fields := map[string][]string{}
 	valueAt := liveValues(result)

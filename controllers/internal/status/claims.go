@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -26,8 +27,24 @@ func ForEvent(message string) string {
 	return message
 }
 
-// sharedMessage warns about the fields of synced children whose next change would conflict.
-func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results []*outcome.Result) string {
+// hotfixWarning warns about the fields that are shared with one-time managers. Those never release a field, so its next
+// release would be blocked although the Application is Ready.
+func hotfixWarning(app *v1alpha1.Application, results []*outcome.Result) string {
+	// Check the names first, because decoding managedFields is expensive.
+	isOneTime := func(entry metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&entry).IsOneTime() }
+	hasOneTimeManager := func(r *outcome.Result) bool {
+		return r.Live != nil && slices.ContainsFunc(r.Live.GetManagedFields(), isOneTime)
+	}
+	if !slices.ContainsFunc(results, hasOneTimeManager) {
+		return ""
+	}
+	return sharedMessage(app, desired.SourcesOf(app), results, managedfields.Manager.IsOneTime)
+}
+
+func anyManager(managedfields.Manager) bool { return true }
+
+// sharedMessage warns about the fields of synced children whose next change would conflict with one of the selected managers.
+func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results []*outcome.Result, selected func(managedfields.Manager) bool) string {
 	var warnings []string
 	var autoscaler string
 	var managers []managedfields.Manager
@@ -41,6 +58,9 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 		}
 		owners := map[string][]string{}
 		for _, c := range sources.Shared(result.Kind, result.Live) {
+			if !selected(c.Owner()) {
+				continue
+			}
 			if c.Owner().IsAutoscaler() {
 				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec",
 					result.Describe(), effect)
@@ -68,9 +88,10 @@ func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) s
 		return ""
 	case slices.Contains(managers, record.Kept):
 		return "Once the kept values are in Git, " + command + " --manager=" + record.Kept.Name
+	case !slices.ContainsFunc(managers, func(m managedfields.Manager) bool { return !m.IsOneTime() }):
+		return "To prevent that, " + setAbsorb + "; or " + command
 	case !slices.ContainsFunc(managers, record.MayKeepWriting):
-		return "Before changing them, put every value of each manager that should stay into the spec, " +
-			"and then remove its entry from metadata.managedFields; or " + command
+		return "Before changing them, " + command
 	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:
 		return "If their managers have stopped writing them, " + command
 	default:
@@ -91,7 +112,11 @@ func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 		}
 		remedy := takeField
 		if areOneTime(owners) {
-			remedy = entryRemoval(result.Kind, owners) + "; or " + takeField
+			remedy = "give the Deployment that image"
+			if app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb {
+				remedy += ", and " + setAbsorb
+			}
+			remedy += "; or " + takeField
 		}
 		return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To roll out spec.image, %s", ownedBy(owners), remedy)
 	}
@@ -104,11 +129,15 @@ func Dropped(result *outcome.Result) (fields []string, message string) {
 		return nil, ""
 	}
 	owners := map[string][]string{}
+	verb := "has"
 	for _, entry := range result.Dropped {
+		if !entry.Fields.Leaves().Intersection(result.Difference.Changed.Union(result.Difference.Extra)).Empty() {
+			verb = "had"
+		}
 		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
 			owners[displayPath(path.String())] = append(owners[displayPath(path.String())], fmt.Sprintf("%q", entry.Name))
 		})
 	}
-	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec has the live values of these fields of %s, so the operator dropped the claims of "+
-		"their one-time field managers: %s", result.Describe(), listOwned(owners))
+	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec %s the live values of these fields of %s, so the operator dropped the claims of "+
+		"their one-time field managers: %s", verb, result.Describe(), listOwned(owners))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -21,7 +22,10 @@ const (
 )
 
 // conflictMessage names the conflicts, their effect and the remedies.
-func conflictMessage(sources *desired.Sources, result *outcome.Result) string {
+func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
+	if len(result.Conflicts) > 0 && areOneTime(result.Conflicts) {
+		return hotfixMessage(app, sources, result)
+	}
 	return fmt.Sprintf("%s was not updated: %s. %s",
 		result.Describe(), listConflicts(result.Conflicts), advice(sources, result))
 }

@@ -102,23 +102,45 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 	}
 }
 
-func TestConflictMessageNamesChildAndRemedy(t *testing.T) {
-	child := resultWithConflicts(t, fixture.App(), "Deployment", replicasConflict)
-	child.Live = fixture.Deployment()
-	message := conflictMessage(desired.SourcesOf(fixture.App()), child)
-	for _, part := range []string{
-		"Deployment web was not updated",                                   // the effect
-		`.spec.replicas is owned by "kubectl" (Update, subresource scale)`, // the conflicting field
-		"first put every value of that manager that should stay into the spec; " +
-			"then remove its entry from the Deployment's metadata.managedFields; or use kubectl application keep or take",
+func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
+	const (
+		sameValue = "Give the spec and the Deployment the same value"
+		plugin    = "; or run kubectl application keep or take"
+	)
+	variable := ownership.Conflict{
+		Field: `.spec.template.spec.containers[name="app"].env[name="LOG_LEVEL"].value`, Manager: "kubectl-edit", Operation: byUpdate,
+	}
+	for _, c := range []struct {
+		name     string
+		policy   v1alpha1.HotfixPolicy
+		conflict ownership.Conflict
+		isShared bool
+		want     string
+	}{
+		{name: "a count", conflict: replicasConflict, want: sameValue + ", and set spec.hotfixPolicy to Absorb"},
+		{name: "a variable", conflict: variable, want: sameValue + ", and set spec.hotfixPolicy to Absorb"},
+		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: sameValue},
+		{name: "a shared field", conflict: replicasConflict, isShared: true, want: "Set spec.hotfixPolicy to Absorb"},
 	} {
-		if !strings.Contains(message, part) {
-			t.Errorf("the message lacks %q: %s", part, message)
+		app := fixture.App()
+		app.Spec.HotfixPolicy = c.policy
+		child := resultWithConflicts(t, app, "Deployment", c.conflict)
+		child.Live = fixture.Deployment()
+		if c.isShared {
+			child.Live.SetManagedFields([]metav1.ManagedFieldsEntry{{
+				Manager: v1alpha1.FieldManager, Operation: byApply, APIVersion: "apps/v1",
+				FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
+			}})
+		}
+		got := conflictMessage(app, desired.SourcesOf(app), child)
+		start := "Deployment web was not updated, so releases are blocked: " + c.conflict.Field + " is owned by "
+		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, "). "+c.want+plugin) || len(got) > 300 {
+			t.Errorf("%s: got %d characters: %s", c.name, len(got), got)
 		}
 	}
 }
 
-func TestAdviceRemovesEntriesOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
+func TestMessageAdvisesAbsorbOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 	app := fixture.App()
 	for name, c := range map[string]struct {
 		other ownership.Conflict
@@ -132,7 +154,7 @@ func TestAdviceRemovesEntriesOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 		c.other.Field = desired.ImagePath(app).String()
 		child := resultWithConflicts(t, app, "Deployment", replicasConflict, c.other)
 		child.Live = fixture.Deployment()
-		if got := advice(desired.SourcesOf(app), child); strings.Count(got, "remove its entry") != c.want {
+		if got := conflictMessage(app, desired.SourcesOf(app), child); strings.Count(got, "Absorb") != c.want {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

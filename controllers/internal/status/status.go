@@ -69,7 +69,13 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	if work.unknown && app.Status.Phase != "" {
 		status.Phase = app.Status.Phase
 	}
-	status.Message = printable.Line(ready.message, maxMessage)
+
+	// Released plugins read the message of Ready, so only status.message gets this warning.
+	message := ready.message
+	if sync.isTrue() && !sync.stalled {
+		message = sentences(message, hotfixWarning(app, children))
+	}
+	status.Message = printable.Line(message, maxMessage)
 
 	// Stalled is present only while it is true, and Reachable only with a Service.
 	status.Conditions = []metav1.Condition{
@@ -87,7 +93,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		}
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
 		if ready.isTrue() && !reachable.isTrue() {
-			status.Message = printable.Line(sentences(reachable.message, ready.message), maxMessage)
+			status.Message = printable.Line(sentences(reachable.message, message), maxMessage)
 		}
 	}
 	return status
@@ -200,7 +206,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	severity := -1
 	var messages []string
 	for _, result := range results {
-		s := stateOf(sources, result)
+		s := stateOf(app, sources, result)
 		if !slices.Contains(messages, s.message) { // an invalid spec has the same message for all children
 			messages = append(messages, s.message)
 		}
@@ -221,7 +227,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		synced.message = sentences(inSyncMessage(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
-	synced.message = sentences(synced.message, paused, synced.hint, sharedMessage(app, sources, results))
+	synced.message = sentences(synced.message, paused, synced.hint, sharedMessage(app, sources, results, anyManager))
 	return synced
 }
 
@@ -243,7 +249,7 @@ var bySeverity = []string{
 }
 
 // stateOf returns the state of one child. It has no reason if the child simply matches the spec.
-func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
+func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) (s state) {
 	s = state{status: falseStatus, message: result.Message}
 	conflicts := ""
 	if len(result.Conflicts) > 0 {
@@ -261,7 +267,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		return s
 	case outcome.Conflict:
 		s.reason, s.stalled = v1alpha1.ReasonFieldConflict, true
-		s.message = conflictMessage(sources, result)
+		s.message = conflictMessage(app, sources, result)
 		return s
 	case outcome.Throttled:
 		s.reason = v1alpha1.ReasonThrottled

@@ -2170,6 +2170,16 @@ spec:
                 x-kubernetes-validations:
                 - message: spec.expose must be one of "ClusterIP", "NodePort", "LoadBalancer"
                   rule: self in ["ClusterIP", "NodePort", "LoadBalancer"]
+              hotfixPolicy:
+                description: |-
+                  hotfixPolicy specifies what happens to a field of a child that a kubectl command, such as set, scale or edit, has
+                  changed, once the spec has the same value. With Share, the default, kubectl keeps owning the field, so the next change of
+                  it conflicts. With Absorb, the operator becomes its only owner. A value that no spec has had stays a conflict.
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.hotfixPolicy must be one of "Share", "Absorb"
+                  rule: self in ["Share", "Absorb"]
               image:
                 description: image is the container image of the main container.
                 minLength: 1

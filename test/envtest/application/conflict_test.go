@@ -112,6 +112,22 @@ func TestOperatorShowsAConflictAndNeverForces(t *testing.T) {
 	f.wantDeployment(5, "web:2")
 }
 
+func TestOperatorAbsorbsASharedFieldOnlyIfTheSpecAsksForIt(t *testing.T) {
+	f := newFixture(t)
+	f.patch("kubectl-patch", f.deployment, `{"spec": {"replicas": 5}}`)
+	f.patch("user", f.app, `{"spec": {"replicas": 5}}`)
+	f.waitForSynced(v1alpha1.ReasonSynced)
+
+	// Equal values are shared, and kubectl never gives its share up.
+	f.patch("user", f.app, `{"spec": {"replicas": 3}}`)
+	f.waitForSynced(v1alpha1.ReasonFieldConflict)
+	f.wantDeployment(5, "web:1")
+
+	f.patch("user", f.app, `{"spec": {"hotfixPolicy": "Absorb"}}`)
+	f.waitForSynced(v1alpha1.ReasonSynced)
+	f.wantDeployment(3, "web:1")
+}
+
 // fixture is an Application and its Deployment, in a namespace of their own.
 type fixture struct {
 	t          *testing.T

@@ -13,6 +13,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,6 +33,8 @@ type hotfix struct {
 	// commands make the change, and cause one conflict each. read prints the live value.
 	commands []string
 	read     string
+	// revert gives the child the value of the last release again.
+	revert string
 }
 
 const (
@@ -44,23 +47,34 @@ var hotfixes = []hotfix{
 	{
 		name: "scale", spec: "image: web:1, replicas: %s", releases: []string{"2"}, changed: "3", next: "1",
 		commands: []string{"kubectl scale deployment/web --replicas=3"}, read: readCount,
+		revert: "kubectl scale deployment/web --replicas=2",
 	},
 	{
 		name: "image", spec: "image: %s", releases: []string{"web:1"}, changed: "web:fix", next: "web:2",
 		commands: []string{"kubectl set image deployment/web app=web:fix"}, read: readImage,
+		revert: "kubectl set image deployment/web app=web:1",
 	},
 	{
 		name: "env", spec: "image: web:1, env: [{name: LEVEL, value: %s}]", releases: []string{"info"}, changed: "debug", next: "warn",
 		commands: []string{"kubectl set env deployment/web LEVEL=debug"}, read: readVariable,
+		revert: "kubectl set env deployment/web LEVEL=info",
 	},
 	{
 		name: "undo", spec: "image: %s", releases: []string{"web:1", "web:2"}, changed: "web:1", next: "web:3",
 		commands: []string{"kubectl rollout undo deployment/web"}, read: readImage,
+		revert: "kubectl set image deployment/web app=web:2",
 	},
 	{
 		name: "service", spec: "image: web:1, port: 8080, expose: %s", releases: []string{"ClusterIP"}, changed: "NodePort", next: "LoadBalancer",
 		commands: []string{`kubectl patch service/web --patch='{"spec": {"type": "NodePort"}}'`},
 		read:     "kubectl get service/web --output=jsonpath='{.spec.type}'",
+		revert:   `kubectl patch service/web --patch='{"spec": {"type": "ClusterIP"}}'`,
+	},
+	{
+		name: "port", spec: "image: web:1, port: 8080, expose: ClusterIP, servicePort: %s", releases: []string{"80"}, changed: "81", next: "82",
+		commands: []string{`kubectl patch service/web --type=json --patch='[{"op": "replace", "path": "/spec/ports/0/port", "value": 81}]'`},
+		read:     "kubectl get service/web --output=jsonpath='{.spec.ports[*].port}'",
+		revert:   `kubectl patch service/web --type=json --patch='[{"op": "replace", "path": "/spec/ports/0/port", "value": 80}]'`,
 	},
 }
 
@@ -87,7 +101,12 @@ var _ = Describe("A user who has only kubectl and the manual", func() {
 		for _, h := range hotfixes {
 			start("keep-"+h.name, func(u *kubectlUser) { u.keep(ctx, h) })
 			start("undo-"+h.name, func(u *kubectlUser) { u.undo(ctx, h) })
+			start("override-"+h.name, func(u *kubectlUser) { u.override(ctx, h) })
 		}
+		start("blocked", func(u *kubectlUser) { u.unblock(ctx, v1alpha1.ConflictAbort) })
+		start("yielded", func(u *kubectlUser) { u.unblock(ctx, v1alpha1.ConflictYield) })
+		start("unseen", func(u *kubectlUser) { u.releaseOverHotfix(ctx) })
+		start("partly", func(u *kubectlUser) { u.keepOneOfTwoVariables(ctx) })
 		start(scaleAndUndo.name, func(u *kubectlUser) { u.keep(ctx, scaleAndUndo) })
 		start("adopted", func(u *kubectlUser) { u.adopt(ctx) })
 		running.Wait()
@@ -99,43 +118,103 @@ type kubectlUser struct {
 	*testNamespace
 
 	app, dir string
-	// These are the commands of the section "With kubectl alone".
-	listConflicts, listEntries, applyFile, awaitSpec, removeEntry string
+	// These are the commands of the section "Override a hotfix".
+	listConflicts, listEntries, removeEntry string
 }
+
+// absorb ends a spec that has hotfixPolicy Absorb.
+const absorb = ", hotfixPolicy: Absorb"
 
 func newKubectlUser(s *testNamespace, app string) *kubectlUser {
 	GinkgoHelper()
-	commands, err := manual.Commands("deploy/docs/conflicts.md", "## With kubectl alone")
+	commands, err := manual.Commands("deploy/docs/conflicts.md", "## Override a hotfix")
 	Expect(err).NotTo(HaveOccurred())
-	Expect(commands).To(HaveLen(5))
+	Expect(commands).To(HaveLen(3))
 	return &kubectlUser{
 		testNamespace: s,
 		app:           app,
 		dir:           GinkgoT().TempDir(),
 		listConflicts: commands[0].Script,
 		listEntries:   commands[1].Script,
-		applyFile:     commands[2].Script,
-		awaitSpec:     commands[3].Script,
-		removeEntry:   commands[4].Script,
+		removeEntry:   commands[2].Script,
 	}
 }
 
+// keep puts the hotfix and the policy into the spec in one edit.
 func (u *kubectlUser) keep(ctx context.Context, h hotfix) {
-	owners := u.causeConflicts(ctx, h)
+	u.causeConflicts(ctx, h)
 	pods := u.settledPods(ctx)
-	u.applySpec(ctx, fmt.Sprintf(h.spec, h.changed))
-	u.removeEntries(ctx, owners)
+	u.applySpec(ctx, fmt.Sprintf(h.spec, h.changed)+absorb)
 	u.expectValue(ctx, h.read, h.changed)
 	Expect(u.settledPods(ctx)).To(ConsistOf(pods), "%s: keeping a change should replace no pod", u.app)
+	Eventually(u.events).WithContext(ctx).WithArguments(u.app).Should(ContainElement("Normal "+v1alpha1.ReasonClaimDropped), u.app)
+	u.applySpec(ctx, fmt.Sprintf(h.spec, h.next)+absorb)
+	u.expectValue(ctx, h.read, h.next)
+}
+
+// undo changes the child back under the policy.
+func (u *kubectlUser) undo(ctx context.Context, h hotfix) {
+	h.spec += absorb
+	u.causeConflicts(ctx, h)
+	u.run(ctx, h.revert)
+	u.expectValue(ctx, h.read, h.releases[len(h.releases)-1])
 	u.applySpec(ctx, fmt.Sprintf(h.spec, h.next))
 	u.expectValue(ctx, h.read, h.next)
 }
 
-func (u *kubectlUser) undo(ctx context.Context, h hotfix) {
+// override removes kubectl's entry, without the policy.
+func (u *kubectlUser) override(ctx context.Context, h hotfix) {
 	u.removeEntries(ctx, u.causeConflicts(ctx, h))
 	u.expectValue(ctx, h.read, h.releases[len(h.releases)-1])
 	u.applySpec(ctx, fmt.Sprintf(h.spec, h.next))
 	u.expectValue(ctx, h.read, h.next)
+}
+
+// unblock copies a hotfix without the policy, and adds the policy only when the next release conflicts.
+func (u *kubectlUser) unblock(ctx context.Context, policy v1alpha1.ConflictPolicy) {
+	spec := "conflictPolicy: " + string(policy) + ", image: "
+	u.applySpec(ctx, spec+"web:1")
+	u.run(ctx, "kubectl set image deployment/web app=web:fix")
+	u.applySpec(ctx, spec+"web:fix")
+	app := u.expectReady(ctx, u.app)
+	Expect(app.Status.Message).To(And(ContainSubstring("shared fields"), ContainSubstring("Absorb")), u.app)
+	Expect(meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReady).Message).NotTo(ContainSubstring("shared"), u.app)
+
+	u.applySpec(ctx, spec+"web:2")
+	u.awaitConflicts(ctx, 1)
+	u.applySpec(ctx, spec+"web:2"+absorb)
+	if policy == v1alpha1.ConflictYield { // the operator has given up its share, so no record of the earlier spec is left
+		Expect(u.run(ctx, readImage)).To(Equal("web:fix"))
+		u.run(ctx, "kubectl set image deployment/web app=web:2")
+		Eventually(u.application).WithContext(ctx).WithArguments(u.app).Should(HaveField("Status.Conflicts", BeEmpty()), u.app)
+	}
+	u.expectValue(ctx, readImage, "web:2")
+	u.applySpec(ctx, spec+"web:3"+absorb)
+	u.expectValue(ctx, readImage, "web:3")
+	Expect(u.application(ctx, u.app).Status.Message).NotTo(ContainSubstring("shared"), u.app)
+}
+
+// releaseOverHotfix releases under the policy while a hotfix runs that no spec has had.
+func (u *kubectlUser) releaseOverHotfix(ctx context.Context) {
+	u.applySpec(ctx, "image: web:1"+absorb)
+	u.run(ctx, "kubectl set image deployment/web app=web:fix")
+	u.applySpec(ctx, "image: web:2"+absorb)
+	u.awaitConflicts(ctx, 1)
+	Expect(u.run(ctx, readImage)).To(Equal("web:fix"))
+	u.run(ctx, "kubectl set image deployment/web app=web:2")
+	u.expectValue(ctx, readImage, "web:2")
+	u.applySpec(ctx, "image: web:3"+absorb)
+	u.expectValue(ctx, readImage, "web:3")
+}
+
+func (u *kubectlUser) keepOneOfTwoVariables(ctx context.Context) {
+	const readAll = "kubectl get deployment/web --output=jsonpath='{.spec.template.spec.containers[0].env[*].value}'"
+	u.applySpec(ctx, "image: web:1, env: [{name: A, value: cold}]"+absorb)
+	u.run(ctx, "kubectl set env deployment/web A=hot DEBUG=1")
+	u.applySpec(ctx, "image: web:1, env: [{name: A, value: hot}]"+absorb)
+	u.applySpec(ctx, "image: web:1, env: [{name: A, value: warm}]"+absorb)
+	u.expectValue(ctx, readAll, "warm 1")
+	Expect(u.run(ctx, u.listEntries)).To(ContainSubstring("kubectl-set"))
 }
 
 func (u *kubectlUser) adopt(ctx context.Context) {
@@ -158,11 +237,10 @@ func (u *kubectlUser) adopt(ctx context.Context) {
 	u.expectValue(ctx, readImage, "web:1")
 	Expect(u.settledPods(ctx)).To(ConsistOf(pods), "the adoption should replace no pod")
 
-	// The former manager blocks the first release.
-	u.applySpec(ctx, spec+"web:2")
-	u.removeEntries(ctx, u.awaitConflicts(ctx, 1))
+	// Under the policy, the former manager does not block the first release.
+	u.applySpec(ctx, spec+"web:2"+absorb)
 	u.expectValue(ctx, readImage, "web:2")
-	u.applySpec(ctx, spec+"web:3")
+	u.applySpec(ctx, spec+"web:3"+absorb)
 	u.expectValue(ctx, readImage, "web:3")
 	Expect(u.run(ctx, readVariable)).To(Equal("info"))
 	Expect(u.deployment(ctx, u.app).Spec.Template.Spec.Volumes).To(ConsistOf(HaveField("Name", "cache")))
@@ -183,7 +261,12 @@ func (u *kubectlUser) causeConflicts(ctx context.Context, h hotfix) []string {
 // awaitConflicts returns the lines of the manual's list of conflicts.
 func (u *kubectlUser) awaitConflicts(ctx context.Context, count int) []string {
 	Eventually(u.application).WithContext(ctx).WithArguments(u.app).Should(HaveField("Status.Conflicts", HaveLen(count)), u.app)
-	Expect(u.application(ctx, u.app).Status.Message).To(ContainSubstring("remove its entry from the"), u.app)
+	app := u.application(ctx, u.app)
+	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
+	Expect(strings.Contains(app.Status.Message, "spec.hotfixPolicy to Absorb")).To(Equal(needsPolicy), app.Status.Message)
+	if count == 1 && app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
+		Expect(len(app.Status.Message)).To(BeNumerically("<=", 300), app.Status.Message)
+	}
 	return strings.Split(u.run(ctx, u.listConflicts), "\n")
 }
 
@@ -208,8 +291,10 @@ func (u *kubectlUser) removeEntries(ctx context.Context, conflicts []string) {
 
 func (u *kubectlUser) applySpec(ctx context.Context, spec string) {
 	u.write("app.yaml", fmt.Sprintf("apiVersion: %s\nkind: Application\nmetadata: {name: %s}\nspec: {%s}\n", v1alpha1.SchemeGroupVersion, u.app, spec))
-	u.run(ctx, u.applyFile)
-	u.run(ctx, u.awaitSpec)
+	u.run(ctx, "kubectl apply -f app.yaml")
+	Eventually(u.application).WithContext(ctx).WithArguments(u.app).Should(Satisfy(func(app *v1alpha1.Application) bool {
+		return app.Status.ObservedGeneration == app.Generation
+	}), u.app)
 }
 
 // expectValue waits until the Application is Ready, and checks the live value.

@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"cmp"
 	"fmt"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -39,6 +40,8 @@ type exclusion struct {
 	// the expected remedy in the message.
 	conflict        v1alpha1.FieldConflict
 	against, advice string
+	// cause is the message's description of the conflict, if that does not name the excluded field.
+	cause string
 }
 
 func byEditOfApp(fields string) func(SpecContext) {
@@ -68,8 +71,8 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 
 			By("checking that the conflict blocks the child under Abort")
 			Eventually(ctx, application).Should(haveConflicts(e.conflict))
-			named := And(ContainSubstring("%s is owned by %q (%s), and excludes the desired %s",
-				e.conflict.Field, e.conflict.Manager, e.conflict.Operation, e.against), ContainSubstring(e.advice))
+			cause := fmt.Sprintf("%s is owned by %q (%s), and excludes the desired %s", e.conflict.Field, e.conflict.Manager, e.conflict.Operation, e.against)
+			named := And(ContainSubstring(cmp.Or(e.cause, cause)), ContainSubstring(e.advice))
 			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, named))
 
 			By("switching to Yield, which applies the other fields")
@@ -97,7 +100,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byEditOfApp(`env: [{name: A, value: ours, valueFrom: null}]`),
 			conflict: onDeployment(appField(`env[name="A"].valueFrom.fieldRef`), "kubectl-edit", byUpdate),
 			against:  appField(`env[name="A"].value`),
-			advice:   "remove its entry from the Deployment's metadata.managedFields",
+			advice:   "Change one of the two fields, and set spec.hotfixPolicy to Absorb",
 		}),
 		Entry("a Service port with a changed number", exclusion{
 			spec:     "port: 8080, expose: NodePort",
@@ -105,6 +108,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=9090,protocol="TCP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
+			cause:    `.spec.ports[port=9090,protocol="TCP"] is owned by "kubectl-edit" (Update). `,
 			advice:   "set spec.servicePort to the number of the live port",
 		}),
 		Entry("a Service port with a changed protocol, which the short fields cannot express", exclusion{
@@ -113,7 +117,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=8080,protocol="UDP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
-			advice:   "remove its entry from the Service's metadata.managedFields",
+			advice:   "Change one of the two fields, and set spec.hotfixPolicy to Absorb",
 		}),
 	)
 
@@ -179,7 +183,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			By("switching to Abort and following the advice in the message")
 			write(ctx, "{image: registry.example/web:1, "+spec+"}")
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-				"remove its entry from the Deployment's metadata.managedFields")))
+				"Remove the duplicates from the live list")))
 			if end != nil {
 				end(ctx)
 			} else {

@@ -13,7 +13,7 @@ import (
 
 // nullSpec is a spec whose optional fields are all null, as a Helm template renders them from missing values.
 var nullSpec = func() string {
-	lines := []string{"image: registry.example/web:1", "conflictPolicy:", "deletionPolicy:", "paused:", "deployment:", "service:"}
+	lines := []string{"image: registry.example/web:1", "conflictPolicy:", "hotfixPolicy:", "deletionPolicy:", "paused:", "deployment:", "service:"}
 	for _, field := range desired.ShortFields(&v1alpha1.Application{}) {
 		if field.Name != "image" && field.Name != "replicas" { // a server-side apply rejects null replicas
 			lines = append(lines, field.Name+":")

@@ -24,16 +24,16 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {sessionAffinity: None}}")
 	}
 
-	It("is left unchanged under Abort, and the message names the entry to remove", func(ctx SpecContext) {
+	It("is left unchanged under Abort, and the message names the remedy for each child", func(ctx SpecContext) {
 		given(ctx, under("Abort"))
 		causeConflicts(ctx)
 		Eventually(ctx, application).Should(And(
 			haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)),
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 				ContainSubstring(proxyImage+` is owned by "kubectl-edit" (Update)`),
-				ContainSubstring("remove its entry from the Deployment's metadata.managedFields"),
+				ContainSubstring("Give the spec and the Deployment the same value"),
 				ContainSubstring(affinity+` is owned by "kubectl-patch" (Update)`),
-				ContainSubstring("remove its entry from the Service's metadata.managedFields"))))
+				ContainSubstring("Give the spec and the Service the same value"))))
 		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate),

@@ -38,7 +38,7 @@ var _ = Describe("A main container that another manager has renamed", func() {
 				haveConflicts(onDeployment(conflicting, "kubectl", byUpdate)),
 				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
 					`%s is owned by "kubectl" (Update), and excludes the desired .spec.template.spec.containers[name="app"]. `+
-						"To resolve this, first put every value of that manager", conflicting))))
+						"Change one of the two fields", conflicting))))
 
 			end(ctx)
 			eventuallySynced(ctx)

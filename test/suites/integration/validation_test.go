@@ -119,6 +119,7 @@ var invalidSpecs = []invalidSpec{
 	{"imagePullPolicy has an unknown value", "imagePullPolicy: Sometimes",
 		`spec.imagePullPolicy must be one of "Always", "Never", "IfNotPresent"`},
 	{"conflictPolicy has an unknown value", "conflictPolicy: Force", `spec.conflictPolicy must be one of "Abort", "Yield"`},
+	{"hotfixPolicy has an unknown value", "hotfixPolicy: Keep", `spec.hotfixPolicy must be one of "Share", "Absorb"`},
 	{"deletionPolicy has an unknown value", "deletionPolicy: Retain", `spec.deletionPolicy must be one of "Delete", "Orphan"`},
 	{"an env entry has an empty name", `env: [{name: ""}]`, "each entry of spec.env needs a name that is not empty"},
 	{"an env entry has both a value and a reference", "env: [{name: A, value: a, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]",

@@ -160,6 +160,9 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 	if v.unmigrated {
 		return []*failure{{ownsDesiredFields, kind + " still has the entry of an older operator", ""}}
 	}
+	if path := sharedWithKubectl(live); v.absorbs && path != "" {
+		return []*failure{{ownsDesiredFields, kind + " " + path + " is still shared with kubectl under hotfixPolicy Absorb", ""}}
+	}
 	if v.applied == nil || live == nil {
 		return nil
 	}
@@ -194,6 +197,23 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 		}
 	}
 	return problems
+}
+
+// sharedWithKubectl returns a value of a child, which may be nil, that both the operator and a kubectl command own, or "".
+func sharedWithKubectl(live *unstructured.Unstructured) string {
+	if live == nil {
+		return ""
+	}
+	flat := flatten(live.Object)
+	owners := readOwnership(live, flat)
+	for path := range owners.own() {
+		value, exists := flat[path]
+		_, isMap := value.(map[string]any)
+		if exists && !isMap && !isItemOrKey(path) && slices.ContainsFunc(owners.others(path), owner.isKubectl) {
+			return path
+		}
+	}
+	return ""
 }
 
 // isItemOrKey reports whether a path is a list item, or one of its keys.

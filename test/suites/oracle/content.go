@@ -48,6 +48,8 @@ func applicationContent(s settings) (map[string]any, error) {
 			err = setSecondPort(spec, one.value, isExposed)
 		case "policy":
 			spec["conflictPolicy"] = one.value
+		case "hotfix":
+			spec["hotfixPolicy"] = one.value
 		case "deletion":
 			spec["deletionPolicy"] = one.value
 		default:

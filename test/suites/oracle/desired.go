@@ -184,6 +184,7 @@ func specOf(app *unstructured.Unstructured) map[string]any {
 
 func isPaused(spec map[string]any) bool { return spec["paused"] == true }
 func yields(spec map[string]any) bool   { return spec["conflictPolicy"] == "Yield" }
+func absorbs(spec map[string]any) bool  { return spec["hotfixPolicy"] == "Absorb" }
 func orphans(spec map[string]any) bool  { return spec["deletionPolicy"] == "Orphan" }
 
 // controls reports whether app is the controller of a child.

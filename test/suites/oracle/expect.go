@@ -31,6 +31,8 @@ type verdict struct {
 	unmigrated bool
 	// applied are exactly the fields that the operator must own, with their values. If it is nil, they are not checked.
 	applied fields
+	// absorbs means that kubectl must not share a field with the operator, whether or not the child has conflicts.
+	absorbs bool
 	// abandoned means that no manager will ever release one of the yielded fields, so a person must act.
 	abandoned bool
 	// contradictory means that the spec contradicts itself, so the operator applies nothing.
@@ -100,6 +102,7 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 	conflicting = slices.Compact(conflicting)
 	result := verdict{reason: reasonSynced, conflicts: conflicting, exists: new(true), unmigrated: !isPaused(spec) &&
 		owners.own() == nil && owners.hasLegacy()}
+	result.absorbs = absorbs(spec) && !isPaused(spec) && controls(app, live)
 	upToDate := isUpToDate(applied, flat, owners)
 	lost := len(conflicting) > 0 && !slices.ContainsFunc(conflicting, func(c conflict) bool { return c.owner.name != unknownName })
 	switch {

@@ -216,7 +216,7 @@ func (g *generator) release() step {
 
 func (g *generator) update() step {
 	kind := g.kind()
-	return step{verb: verbUpdate, actor: g.pick(person, oneTimeName), kind: kind, settings: g.randomSettings(childKeys[kind], 1+g.IntN(2), 20)}
+	return step{verb: verbUpdate, actor: g.pick(person, oneTimeName, "kubectl-edit"), kind: kind, settings: g.randomSettings(childKeys[kind], 1+g.IntN(2), 20)}
 }
 
 func (g *generator) patchJSON() step {

@@ -208,15 +208,19 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 
 // withoutDroppedClaims returns before without the claims that the operator may drop from a one-time manager: claims on
 // fields whose live value is in a recent spec and that the operator owns afterwards, on the maps and lists around such
-// fields, and on the API server's defaults.
+// fields, and on the API server's defaults. Under hotfixPolicy Absorb, kubectl also loses the fields that it shares with the operator.
 func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fields) ownership {
 	rest := maps.Clone(before)
 	for by, paths := range before {
-		if !by.isOneTime() {
+		isAbsorbed := by.isKubectl() && r.anySpec(func(app *unstructured.Unstructured) bool { return absorbs(specOf(app)) })
+		if !by.isOneTime() && !isAbsorbed {
 			continue
 		}
 		rest[by] = maps.Clone(paths)
 		maps.DeleteFunc(rest[by], func(path string, _ bool) bool {
+			if isAbsorbed && before.own()[path] && !after[by][path] {
+				return true
+			}
 			isParent := slices.ContainsFunc(slices.Collect(maps.Keys(paths)),
 				func(other string) bool { return other != path && isInside(other, path) })
 			return !after[by][path] && (isParent || isDefault(path, was) || after.own()[path] && r.anySpec(func(app *unstructured.Unstructured) bool {

@@ -86,8 +86,8 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 	)
 
 	// The journey in the e2e suite runs the whole section.
-	It("in the two lists of the section With kubectl alone", func(ctx SpecContext) {
-		commands, err := manual.Commands("deploy/docs/conflicts.md", "## With kubectl alone")
+	It("in the two lists of the section Override a hotfix", func(ctx SpecContext) {
+		commands, err := manual.Commands("deploy/docs/conflicts.md", "## Override a hotfix")
 		Expect(err).NotTo(HaveOccurred())
 		hotfix(ctx)
 		for _, list := range commands[:2] {

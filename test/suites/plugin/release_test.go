@@ -105,9 +105,11 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 	})
 
-	DescribeTable("waits until Git has the hotfix's value if the Application is tracked by", func(ctx SpecContext, mark string) {
-		Expect(env.RestartOperator(ctx, "--one-time-field-managers=kubectl-set")).To(Succeed())
-		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
+	DescribeTable("waits until Git has the hotfix's value if the Application is tracked by", func(ctx SpecContext, mark string, flags ...string) {
+		if len(flags) > 0 {
+			Expect(env.RestartOperator(ctx, flags...)).To(Succeed())
+			DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
+		}
 		Expect(env.MergeYAML(ctx, "gitops", theApplication(ctx), mark)).To(Succeed())
 		hotfix(ctx)
 		printed := succeeds(ctx, "keep", "web", "--all", "--yes")
@@ -125,9 +127,35 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		pasteOnlyCommand(ctx, printed)
 		expectNextRelease(ctx, "")
 	},
-		Entry("Argo CD", `{metadata: {annotations: {argocd.argoproj.io/tracking-id: "shop:application.mycompany.io/Application:shop/web"}}}`),
-		Entry("Flux", `{metadata: {labels: {kustomize.toolkit.fluxcd.io/name: shop}}}`),
+		Entry("Argo CD, under --one-time-field-managers",
+			`{metadata: {annotations: {argocd.argoproj.io/tracking-id: "shop:application.mycompany.io/Application:shop/web"}}}`,
+			"--one-time-field-managers=kubectl-set"),
+		Entry("Flux, under hotfixPolicy Absorb", `{metadata: {labels: {kustomize.toolkit.fluxcd.io/name: shop}}, spec: {hotfixPolicy: Absorb}}`),
 	)
+
+	It("is predicted to roll out under hotfixPolicy Absorb only if an earlier spec had the hotfix", func(ctx SpecContext) {
+		const release = `{image: "a:3", hotfixPolicy: Absorb}`
+		predict := func(command string) result {
+			return pluginWithInput(ctx, manifest(release), command, "--filename=-", "--field-manager=author")
+		}
+		hotfix(ctx)
+		Expect(predict("diff").stdout).To(ContainSubstring("would be left as it is"))
+		Expect(predict("conflicts").code).To(Equal(1))
+
+		givenSynced(ctx, `{image: "a:2"}`)
+		applySpec(ctx, `{image: "a:3"}`)
+		awaitConflicts(ctx)
+		Expect(predict("diff").stdout).To(And(ContainSubstring("would be changed"), ContainSubstring("image: a:3"), Not(ContainSubstring("conflict"))))
+		Expect(predict("conflicts").code).To(BeZero())
+		givenSynced(ctx, release)
+		Expect(theContainer(ctx).Image).To(Equal("a:3"))
+
+		By("giving a field to a one-time manager, from which the operator would take it back")
+		give := []string{"give", "web", `--field=.spec.template.spec.containers[name="app"].image`, "--yes", "--to-operation=Update"}
+		Expect(plugin(ctx, append(give, "--to=kubectl-edit")...).stderr).To(ContainSubstring("spec.hotfixPolicy is Absorb"))
+		Expect(managersOf(theDeployment(ctx))).NotTo(ContainElement("kubectl-edit"))
+		succeeds(ctx, append(give, "--to=canary")...)
+	})
 
 	It("rolls out after the follow-up step printed by the keep command if the user cannot patch the Deployment", func(ctx SpecContext) {
 		hotfix(ctx)

@@ -76,6 +76,9 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 			if slices.Contains(specFieldsOf(olderCRD), field) {
 				continue
 			}
+			if field == "hotfixPolicy" {
+				continue // an operator that ignores it only reports a conflict again
+			}
 			Expect(values).To(HaveKey(field), "add each new field of the spec to newerFields, and to the command on the downgrade page")
 			spec := specFields{field: values[field]}
 			switch {

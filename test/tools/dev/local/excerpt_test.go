@@ -27,10 +27,14 @@ func TestExcerptMatchesOnlyWholeLinesInOrder(t *testing.T) {
 	}
 }
 
-func TestReadmeShowsTheOwnersAndThePatchThatTheDemoChecks(t *testing.T) {
+func TestReadmeShowsTheTourThatTheDemoChecks(t *testing.T) {
 	g := NewWithT(t)
 	readme, err := os.ReadFile("../../../../README.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(string(readme)).To(ContainSubstring("$ kubectl " + shellJoin(ownersCommand) + "\n" + twoOwners))
-	g.Expect(string(readme)).To(ContainSubstring("--patch=" + shellQuote(removeEntry)))
+	for _, step := range tour {
+		for _, command := range step.commands {
+			g.Expect(string(readme)).To(ContainSubstring("$ kubectl " + shellJoin(command) + "\n"))
+		}
+	}
 }

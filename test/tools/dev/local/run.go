@@ -172,28 +172,10 @@ func printNextSteps(out io.Writer, s *state, c *cluster.Cluster) error {
 	fmt.Fprintf(out, `
 In another terminal:
 
-%[1]s
-
-# 1. List the Application and the objects that the operator created for it.
-kubectl --namespace %[2]s get appl,deployment,service,pods
-
-# 2. Change the image, and watch the rolling update.
-kubectl --namespace %[2]s patch appl %[3]s --type=merge --patch '{"spec":{"image":"nginxinc/nginx-unprivileged:1.30"}}'
-kubectl --namespace %[2]s rollout status deployment %[3]s
-
-# 3. Scale the Deployment directly. The operator does not revert it, but reports a conflict in the Application.
-kubectl --namespace %[2]s scale deployment %[3]s --replicas=5
-kubectl --namespace %[2]s get appl %[3]s --output=yaml
-
-# 4. Show the owner of each field, the conflict, and the ways to resolve it.
-kubectl application owners %[3]s --namespace=%[2]s
-kubectl application status %[3]s --namespace=%[2]s
-
-# 5. Resolve the conflict: remove kubectl's claim, so that the operator restores the spec's replica count.
-kubectl application take %[3]s --namespace=%[2]s --all --yes
-
+%s
+%s
 Ctrl-C stops everything that this command started. The operator's log follows, with one line per outcome.
 
-`, exports(path), sampleNamespace, sampleName)
+`, exports(path), tourScript())
 	return nil
 }

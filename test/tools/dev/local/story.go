@@ -16,7 +16,6 @@ const (
 
 	managersPath  = `-o=jsonpath={range .metadata.managedFields[*]}{.manager} {.operation} {.subresource}{"\n"}    {.fieldsV1}{"\n"}{end}`
 	conflictsPath = `-o=jsonpath={range .status.conflicts[*]}{.kind} {.name}: {.field} belongs to {.manager} ({.operation} {.subresource}){"\n"}{end}`
-	syncedPath    = `-o=jsonpath={.status.conditions[?(@.type=="Synced")]}`
 	replicasPath  = `-o=jsonpath={.spec.replicas}`
 )
 
@@ -38,10 +37,42 @@ const twoOwners = `…
 …
 `
 
-// removeEntry is the README's patch that removes the second entry of managedFields, provided that it is kubectl's.
-const removeEntry = `[
-  {"op": "test", "path": "/metadata/managedFields/1/manager", "value": "kubectl"},
-  {"op": "remove", "path": "/metadata/managedFields/1"}]`
+// The commands of the README's tour. The demo checks their effects, and `make run` prints them.
+var (
+	scaleCommand   = []string{"scale", deployment, "--replicas=5", "--namespace", sampleNamespace}
+	listCommand    = []string{"get", "appl", "--namespace", sampleNamespace}
+	messageCommand = []string{"get", application, "--namespace", sampleNamespace, "--output", "jsonpath={.status.message}"}
+	keepCommand    = patchCommand(`{"spec":{"replicas":5,"hotfixPolicy":"Absorb"}}`)
+	releaseCommand = patchCommand(`{"spec":{"replicas":2}}`)
+	readyCommand   = []string{"wait", application, "--namespace", sampleNamespace, "--for=condition=Ready"}
+)
+
+func patchCommand(patch string) []string {
+	return []string{"patch", application, "--namespace", sampleNamespace, "--type=merge", "--patch", patch}
+}
+
+// tour is the README's tour in steps.
+var tour = []struct {
+	title    string
+	commands [][]string
+}{
+	{"Scale the Deployment directly. The operator does not revert that, but reports a conflict.", [][]string{scaleCommand, listCommand}},
+	{"See who owns each field, and what the operator advises.", [][]string{ownersCommand, messageCommand}},
+	{"Keep the count. With hotfixPolicy Absorb, the operator becomes its only owner again.", [][]string{keepCommand, readyCommand}},
+	{"Release the next change.", [][]string{releaseCommand, readyCommand}},
+}
+
+// tourScript returns the tour as a shell script with comments.
+func tourScript() string {
+	var script strings.Builder
+	for i, step := range tour {
+		fmt.Fprintf(&script, "\n# %d. %s\n", i+1, step.title)
+		for _, command := range step.commands {
+			fmt.Fprintf(&script, "kubectl %s\n", shellJoin(command))
+		}
+	}
+	return script.String()
+}
 
 func showDeployment(ctx context.Context, t *terminal, i *installation) error {
 	t.say("1. An Application becomes a Deployment and a Service.")
@@ -67,16 +98,16 @@ func showOwnership(ctx context.Context, t *terminal, _ *installation) error {
 func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 	t.say("3. A user scales the Deployment. The operator does not revert the change, but reports a conflict.")
 	if err := t.runAll(ctx,
-		[]string{namespaceFlag, "scale", deployment, "--replicas=5"},
+		scaleCommand,
 		[]string{namespaceFlag, "wait", application, "--for=condition=Synced=False", waitLimit},
-		[]string{namespaceFlag, "get", application},
+		listCommand,
 	); err != nil {
 		return err
 	}
 	if err := t.excerpt(ctx, twoOwners, ownersCommand...); err != nil {
 		return err
 	}
-	synced, err := t.kubectl(ctx, namespaceFlag, "get", application, syncedPath)
+	message, err := t.kubectl(ctx, messageCommand...)
 	if err != nil {
 		return err
 	}
@@ -88,7 +119,7 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 	if err != nil {
 		return err
 	}
-	if err := expectContains(synced, "FieldConflict"); err != nil {
+	if err := expectContains(message, "set spec.hotfixPolicy to Absorb"); err != nil {
 		return err
 	}
 	if err := expectContains(conflicts, "spec.replicas belongs to kubectl (Update scale)"); err != nil {
@@ -98,10 +129,10 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 }
 
 func showResolution(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("4. Setting the same replica count in the Application resolves the conflict.")
+	t.say("4. One edit of the Application keeps the count and ends the conflict.")
 	if err := t.runAll(ctx,
-		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":5}}`},
-		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
+		keepCommand,
+		append(readyCommand, waitLimit),
 		[]string{namespaceFlag, "get", "appl,deployment,service,pods"},
 	); err != nil {
 		return err
@@ -120,14 +151,9 @@ func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 	return expectEqual("replicas of the Deployment", live, "5")
 }
 
-// showRelease removes kubectl's claim on the shared field. Otherwise the next edit of spec.replicas would conflict again.
 func showRelease(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("5. kubectl still shares the field. Removing its entry from managedFields lets the next edit of the spec apply without a conflict.")
-	if err := t.runAll(ctx,
-		[]string{"patch", deployment, "--namespace", sampleNamespace, "--type=json", "--patch=" + removeEntry},
-		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":2}}`},
-		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
-	); err != nil {
+	t.say("5. Under hotfixPolicy Absorb, kubectl no longer owns the count, so the next release goes out.")
+	if err := t.runAll(ctx, releaseCommand, append(readyCommand, waitLimit)); err != nil {
 		return err
 	}
 	live, err := t.kubectl(ctx, namespaceFlag, "get", deployment, replicasPath)

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -61,6 +62,10 @@ func Give(child *children.Child, fields []string, to *Recipient) (*Change, error
 	recipient, err := to.Manager(managed)
 	if err != nil {
 		return nil, err
+	}
+	if recipient != nil && recipient.IsOneTime() && child.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+		return nil, refuse("spec.hotfixPolicy is Absorb, so the operator would take the field back from %q, and removing it from the spec "+
+			"would then delete its value: name a manager other than a kubectl command with --to", recipient.Name)
 	}
 	var changes []FieldChange
 	for _, text := range fields {

@@ -48,8 +48,8 @@ func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *chi
 		claims, err = afterKeep(s, selection, kept, earlier)
 	}
 	if tools.GitOps(s.Application) != nil {
-		// Once the spec has the value, an operator with --one-time-field-managers would drop the claim before it can be
-		// moved.
+		// Once the spec has the value, an operator under hotfixPolicy Absorb or with --one-time-field-managers would
+		// drop the claim before it can be moved.
 		return slices.Concat(earlier, claims, []*Change{kept}), err
 	}
 	return slices.Concat(earlier, []*Change{kept}, claims), err
