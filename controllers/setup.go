@@ -10,6 +10,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
@@ -26,6 +27,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/application"
+	"mycompany.io/application-operator/controllers/internal/apiwarning"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/oversized"
@@ -133,6 +135,10 @@ func StubOversized(object any) (any, error) {
 func ClientOptions() client.Options {
 	return client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: new(true)}}
 }
+
+// WarningHandler returns the value for WarningHandlerWithContext in the manager's rest.Config. With it, the API server's
+// warnings about a child also become an Event on the Application.
+func WarningHandler() rest.WarningHandlerWithContext { return apiwarning.Handler{} }
 
 // SetupWithManager registers the reconciler with mgr, whose cache must have been built with CacheByObject. Its client should be built
 // with ClientOptions; otherwise a stale read can cause a redundant request.

@@ -39,6 +39,9 @@ const (
 	stepRemoving    = "has yet to remove pods of an old template"
 	stepScalingDown = "is scaling down"
 	stepRolledOut   = "has rolled out"
+
+	stepRecreating = "waits for its old pods to end, because its strategy is Recreate: " +
+		"if that takes long, check their grace period, their finalizers and their nodes"
 )
 
 // RolloutOf judges the rollout of a Deployment from its spec and status. The reason RolledOut implies that
@@ -63,6 +66,9 @@ func RolloutOf(d *appsv1.Deployment) Rollout {
 	replicas := ptr.Deref(d.Spec.Replicas, 1)
 	hasOldPods := status.Replicas > status.UpdatedReplicas
 	r.Step = stepOf(status, replicas)
+	if r.Step == stepCreating && awaitsOldPods(d) {
+		r.Step = stepRecreating
+	}
 	r.Replaced = status.UpdatedReplicas >= replicas && !hasOldPods
 	r.Complete = r.Step == stepRolledOut || r.Step == PhraseScaledToZero
 	needsNewPods := hasOldPods || status.UpdatedReplicas == 0
@@ -104,7 +110,24 @@ func stepOf(status *appsv1.DeploymentStatus, replicas int32) string {
 	return step
 }
 
-var withoutSteps = strings.NewReplacer(PhraseUnobserved, "", stepCreating, "", stepUnavailable, "", stepRemoving, "", stepScalingDown, "")
+// awaitsOldPods reports whether a Recreate rollout has yet to ask for new pods. The counts omit terminating pods, but no
+// pod is unavailable until a ReplicaSet asks for one.
+func awaitsOldPods(d *appsv1.Deployment) bool {
+	if d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType || d.Spec.Paused || d.Status.UpdatedReplicas > 0 {
+		return false
+	}
+	if progressing(d, "ReplicaSetCreateError") != nil {
+		return false
+	}
+	if d.Status.Replicas > 0 {
+		return true
+	}
+	mayHaveTerminatingPods := ptr.Deref(d.Status.TerminatingReplicas, 1) > 0 // Kubernetes 1.34 lacks this count
+	return mayHaveTerminatingPods && d.Status.UnavailableReplicas == 0
+}
+
+var withoutSteps = strings.NewReplacer(
+	PhraseUnobserved, "", stepCreating, "", stepRecreating, "", stepUnavailable, "", stepRemoving, "", stepScalingDown, "")
 
 // WithoutSteps removes the steps of an incomplete rollout from a message. Two messages that differ only because the
 // counts of pods have changed are then equal.

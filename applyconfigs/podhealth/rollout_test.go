@@ -16,6 +16,8 @@ func TestRolloutIsJudgedFromCountsAndConditions(t *testing.T) {
 	unavailable := func(d *appsv1.Deployment) { d.Status.UnavailableReplicas = 1 }
 	unobserved := func(d *appsv1.Deployment) { d.Generation++ }
 	paused := func(d *appsv1.Deployment) { d.Spec.Paused = true }
+	noneTerminating := func(d *appsv1.Deployment) { d.Status.TerminatingReplicas = new(int32(0)) }
+	recreate := func(d *appsv1.Deployment) { d.Spec.Strategy.Type = appsv1.RecreateDeploymentStrategyType }
 	deadline := fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")
 	noReplicaSet := fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ReplicaSetCreateError")
 	noPods := fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate")
@@ -42,6 +44,11 @@ func TestRolloutIsJudgedFromCountsAndConditions(t *testing.T) {
 		"pods are rejected past the deadline":       {changes{counts(3, 0, 3), noPods, deadline}, stepCreating, "ProgressDeadlineExceeded FailedCreate"},
 		"pods were rejected, but none is missing":   {changes{noPods}, stepRolledOut, "RolledOut replaced complete"},
 		"the new ReplicaSet is rejected":            {changes{noReplicaSet, noPods, unobserved}, PhraseUnobserved, "ReplicaFailure ReplicaSetCreateError"},
+		"Recreate has old pods":                     {changes{recreate, counts(3, 0, 3)}, stepRecreating, "Progressing"},
+		"Recreate has only terminating pods":        {changes{recreate, counts(0, 0, 0)}, stepRecreating, "Progressing"},
+		"Recreate has no terminating pods":          {changes{recreate, counts(0, 0, 0), noneTerminating}, stepCreating, "Progressing"},
+		"Recreate has asked for new pods":           {changes{recreate, counts(0, 0, 0), unavailable}, stepCreating, "Progressing"},
+		"Recreate cannot create its ReplicaSet":     {changes{recreate, counts(0, 0, 0), noReplicaSet}, stepCreating, "ReplicaFailure ReplicaSetCreateError"},
 		"a pause keeps old pods":                    {changes{counts(4, 1, 3), paused, deadline}, stepCreating, "Progressing paused"},
 		"a pause prevents the first pod":            {changes{counts(0, 0, 0), paused}, stepCreating, "Progressing paused"},
 		"a paused Deployment scales up":             {changes{counts(2, 2, 2), paused}, stepCreating, "Progressing"},

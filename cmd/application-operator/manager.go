@@ -43,6 +43,7 @@ func restConfig(o *options) (*rest.Config, error) {
 	}
 	config.DisableCompression = true // with a nearby API server, decompression costs more time than it saves
 	config.UserAgent = "application-operator/" + shortVersion()
+	config.WarningHandlerWithContext = controllers.WarningHandler()
 	config.Wrap(relistAfterOutage)
 	return config, nil
 }

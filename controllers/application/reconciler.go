@@ -2,6 +2,7 @@
 package application
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -137,7 +138,7 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	results := children.Apply(writeCtx)
 
 	// Derive the status from the results, and apply it.
-	r.Reporter.AnnounceApplies(app, results)
+	r.Reporter.AnnounceApplies(app, &mem.reported, results)
 	throttling := r.recordThrottling(mem, results)
 	history := mem.history.Observe(app, results, r.Clock.Now())
 	if slices.ContainsFunc(results, (*outcome.Result).Deferred) {
@@ -169,6 +170,7 @@ func (r *Reconciler) addPodFailure(
 	status.AddPodFailure(derived, cause)
 	if mem.pods.HasCrashed() {
 		derived.History = mem.history.MarkCrash(deployment, r.Clock.Now())
+		cause = cmp.Or(mem.pods.CrashCause(), cause)
 	}
 	r.Reporter.AnnouncePodsFailing(ctx, app, &mem.reported, deployment, derived.History, cause)
 }

@@ -1,13 +1,20 @@
 package envtest
 
 import (
+	"context"
+	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
@@ -25,6 +32,30 @@ func TestYieldedReplicasDoNotPostponeThePruning(t *testing.T) {
 	if message := *f.mustApplySet(setOf(workload), o, "a=Unchanged").Condition("Synced", nil).Message; strings.Contains(message, "pruning") {
 		t.Errorf("got the message %q, although there is nothing to prune", message)
 	}
+}
+
+func TestPruningSkipsAKindWhoseDefinitionWasDeleted(t *testing.T) {
+	f := newFamily(t)
+	group := f.owner.GetNamespace() + ".example.com"
+	crd := &unstructured.Unstructured{}
+	f.must(yaml.Unmarshal(fmt.Appendf(nil, `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: extras.%[1]s},
+		spec: {group: %[1]s, scope: Namespaced, names: {kind: Extra, plural: extras},
+		versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`, group), crd))
+	extras := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": group + "/v1", "kind": "ExtraList"}}
+	waitForList := func(isExpected func(error) bool) {
+		f.must(wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, timeout, true, func(ctx context.Context) (bool, error) {
+			return isExpected(admin.List(ctx, extras.DeepCopy())), nil
+		}))
+	}
+
+	// The client's RESTMapper keeps a kind that it has seen once.
+	f.create(rival, crd)
+	waitForList(func(err error) bool { return err == nil })
+	f.must(admin.Delete(t.Context(), crd))
+	waitForList(apierrors.IsNotFound)
+
+	result := f.mustApplySet(setOf(settings("a", "1")), ssa.Options{Prune: []client.ObjectList{extras}}, "a=Created", "apply a")
+	f.wantCondition(result, metav1.ConditionTrue, "Applied")
 }
 
 func TestSparedObjectIsNotPruned(t *testing.T) {

@@ -67,6 +67,9 @@ const (
 	// ReasonPodsFailing: the containers of a new revision cannot run, or its pods stopped serving soon after the rollout.
 	// Only an Event reports this, once for each revision.
 	ReasonPodsFailing = "PodsFailing"
+	// ReasonApplyWarning: the API server has accepted a child with warnings, such as those of Pod Security. Only an Event
+	// reports this, once for each child and generation.
+	ReasonApplyWarning = "ApplyWarning"
 	// ReasonPaused: spec.paused keeps the operator from writing.
 	ReasonPaused = "Paused"
 

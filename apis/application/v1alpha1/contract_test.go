@@ -98,6 +98,7 @@ var contract = map[string]struct{ got, want string }{
 	"ReasonLoadBalancerPending":      {v1alpha1.ReasonLoadBalancerPending, "LoadBalancerPending"},
 	"ReasonReachabilityUnknown":      {v1alpha1.ReasonReachabilityUnknown, "ReachabilityUnknown"},
 	"ReasonClaimDropped":             {v1alpha1.ReasonClaimDropped, "ClaimDropped"},
+	"ReasonApplyWarning":             {v1alpha1.ReasonApplyWarning, "ApplyWarning"},
 	"ReasonPodsFailing":              {v1alpha1.ReasonPodsFailing, "PodsFailing"},
 	"ReasonFieldsRetained":           {v1alpha1.ReasonFieldsRetained, "FieldsRetained"},
 	"ReasonDefinitionOutdated":       {v1alpha1.ReasonDefinitionOutdated, "DefinitionOutdated"},

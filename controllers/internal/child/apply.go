@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/controllers/internal/apiwarning"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
@@ -127,8 +128,10 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 			s.countHandover(c, step)
 		}
 	}
-	result, err := s.Applier.Execute(ctx, c.plan, options)
+	var warnings []string
+	result, err := s.Applier.Execute(apiwarning.Collect(ctx, &warnings), c.plan, options)
 	if err == nil {
+		c.result.Warnings = warnings
 		return s.conclude(c, result)
 	}
 

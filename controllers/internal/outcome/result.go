@@ -39,6 +39,8 @@ type Result struct {
 	Restored []string
 	// Dropped are the claims of one-time managers that the operator has taken over.
 	Dropped managedfields.Entries
+	// Warnings are those of the API server about the applies that have succeeded.
+	Warnings []string
 	// Bridged is set if a Service has an interim target or selector, to keep reaching the old pods during a rollout.
 	Bridged bool
 	// OldPods is the previous pod template of a Deployment while only pods of that template are available. It is nil if

@@ -45,6 +45,8 @@ type availabilityDrops struct {
 	// pods are those of the last list. mostLostReadiness is set if most of them have lost their readiness, each at its own time.
 	pods              map[types.UID]readiness
 	mostLostReadiness bool
+	// cause is the last failure that any list of this revision's pods has shown. They may be ready again by now.
+	cause string
 }
 
 // observe records the counts of a Deployment. The revision is 0 if drops no longer matter.

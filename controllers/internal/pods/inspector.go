@@ -74,6 +74,9 @@ func (m *Memory) CountAvailabilityDrops(deployment *appsv1.Deployment, revision 
 // HasCrashed reports whether the last calls of CountAvailabilityDrops and Cause have found that the pods have stopped serving.
 func (m *Memory) HasCrashed() bool { return m.hasCrashed || m.drops.keepFlapping() }
 
+// CrashCause returns why the pods have stopped serving if HasCrashed is true, or "" if no list has shown that.
+func (m *Memory) CrashCause() string { return m.drops.cause }
+
 type progress struct {
 	uid                types.UID
 	generation         int64
@@ -120,6 +123,9 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 	} else {
 		m.drops.compare(deployment, &found.podCounts)
 		m.hasCrashed = found.showsCrash(deployment, m.drops.count > 0)
+		if m.hasCrashed || m.drops.count > 0 { // an earlier cause, such as a slow start, does not explain a crash
+			m.drops.cause = cmp.Or(found.cause.Summary, m.drops.cause)
+		}
 	}
 	if !isDue {
 		return m.cause

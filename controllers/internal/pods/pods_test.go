@@ -166,7 +166,7 @@ func TestPodsAreListedWithBackOff(t *testing.T) {
 	api := &lister{pods: []corev1.Pod{podWith(t, container(pulling))}}
 	deployment := &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Name: "web"},
-		Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}}},
+		Spec:       appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}}},
 		Status: appsv1.DeploymentStatus{Conditions: []appsv1.DeploymentCondition{
 			{Type: appsv1.DeploymentProgressing, Message: `ReplicaSet "web-5bfd6f54fd" is progressing.`},
 		}},
@@ -204,8 +204,8 @@ func TestPodsAreListedWithBackOff(t *testing.T) {
 func unavailableDeployment() *appsv1.Deployment {
 	return &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Name: "web"},
-		Spec:   appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{}},
-		Status: appsv1.DeploymentStatus{UnavailableReplicas: 2},
+		Spec:       appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{}},
+		Status:     appsv1.DeploymentStatus{UnavailableReplicas: 2},
 	}
 }
 

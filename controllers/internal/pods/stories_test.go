@@ -1,8 +1,11 @@
 package pods
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"mycompany.io/application-operator/test/support/releasestories"
@@ -32,11 +35,21 @@ func TestOperatorMarksOnlyReleasesThatStopServing(t *testing.T) {
 				if !story.IsMarked {
 					t.Errorf("the revision was marked after %d seconds", second)
 				}
+				if exits(snapshot.Pods) && !strings.Contains(mem.CrashCause(), "keeps exiting with exit code 1") {
+					t.Errorf("the cause of the mark is %q", mem.CrashCause())
+				}
 				return
 			}
 		}
 		if story.IsMarked {
 			t.Error("the revision was not marked")
 		}
+	})
+}
+
+// exits reports whether the container of a pod has ever exited.
+func exits(pods []corev1.Pod) bool {
+	return slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
+		return pod.Status.ContainerStatuses[0].LastTerminationState.Terminated != nil
 	})
 }

@@ -56,7 +56,9 @@ func (r *Reporter) announceTransitions(
 	switch ready.Reason {
 	case v1alpha1.ReasonRolledOut:
 		if was.rolledOut != is.rolledOut {
-			r.announce(ctx, app, reported, corev1.EventTypeNormal, ready)
+			withRevision := *ready
+			withRevision.Message = status.RevisionLabel(app, children) + ready.Message
+			r.announce(ctx, app, reported, corev1.EventTypeNormal, &withRevision)
 		}
 	case v1alpha1.ReasonProgressDeadlineExceeded, v1alpha1.ReasonReplicaFailure:
 		r.announce(ctx, app, reported, corev1.EventTypeWarning, ready)
@@ -137,8 +139,9 @@ func fieldsOf(app *v1alpha1.Application, kind string, fields []string) *corev1.O
 }
 
 // AnnounceApplies writes Events about the side effects of the applies of one reconcile.
-func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, children []*outcome.Result) {
+func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, mem *Memory, children []*outcome.Result) {
 	for _, child := range children {
+		r.announceWarnings(app, mem, child)
 		if len(child.Restored) > 0 {
 			r.announceRestored(app, child)
 		}

@@ -46,6 +46,8 @@ type Memory struct {
 	announced                      *announcement
 	failure                        announcedFailure
 	progress                       metrics.Progress
+	// warned has, for each kind of child, the last generation for which an Event has repeated the API server's warnings.
+	warned map[string]int64
 }
 
 // Report applies a derived status, and writes Events for its transitions.

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -116,6 +117,16 @@ func (h *History) record(app *v1alpha1.Application, deployment *appsv1.Deploymen
 func RevisionOf(deployment *appsv1.Deployment) int64 {
 	number, _ := strconv.ParseInt(deployment.Annotations[revisionAnnotation], 10, 64)
 	return number
+}
+
+// RevisionLabel returns the words that tell one rollout from another in a message, such as "Revision 2 with image shop:1.1: ".
+// They are empty if the Deployment has no revision.
+func RevisionLabel(app *v1alpha1.Application, results []*outcome.Result) string {
+	deployment, exists := resultOf(results, desired.DeploymentKind, app.Name).Live.(*appsv1.Deployment)
+	if !exists || RevisionOf(deployment) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Revision %d with image %s: ", RevisionOf(deployment), printable.Line(mainImage(app, deployment), maxShown))
 }
 
 // Markable returns the number of the revision that MarkCrash would mark, or 0. That is the current revision of the Deployment,

@@ -24,5 +24,6 @@ func AddPodFailure(status *v1alpha1.ApplicationStatus, cause string) {
 		stalled.Reason == v1alpha1.ReasonProgressDeadlineExceeded {
 		stalled.Message = message
 	}
-	ready.Message, status.Message = message, message
+	ready.Message = message
+	status.Message = asRollingOut(message)
 }

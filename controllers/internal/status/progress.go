@@ -14,6 +14,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/reach"
 )
 
+const rollingOut = "is rolling out"
+
+// asRollingOut rewords the step that follows an apply. The next step is written up to ten seconds later, when the
+// Deployment controller has long since created the pods.
+func asRollingOut(message string) string {
+	return strings.Replace(message, podhealth.PhraseUnobserved, rollingOut, 1)
+}
+
 // DiffersOnlyInProgress reports whether two statuses are equal, except for the copy of the Deployment's status and the parts
 // that follow from its counts. It ignores the conditions of other controllers.
 func DiffersOnlyInProgress(a, b *v1alpha1.ApplicationStatus) bool {
@@ -25,7 +33,7 @@ func DiffersOnlyInProgress(a, b *v1alpha1.ApplicationStatus) bool {
 
 func withoutProgress(s v1alpha1.ApplicationStatus) *v1alpha1.ApplicationStatus {
 	s.DeploymentStatus = nil
-	s.Message = podhealth.WithoutSteps(s.Message)
+	s.Message = podhealth.WithoutSteps(strings.ReplaceAll(s.Message, rollingOut, ""))
 	s.Conditions = slices.DeleteFunc(slices.Clone(s.Conditions), func(c metav1.Condition) bool {
 		return !slices.Contains(v1alpha1.OwnConditions, c.Type)
 	})

@@ -96,6 +96,9 @@ func TestReleasedPluginsFindTheirPhrasesAboutRollouts(t *testing.T) {
 	if want := "has been changed and waits for the Deployment controller"; !strings.Contains(ready.Message, want) {
 		t.Errorf("the message %q lacks %q", ready.Message, want)
 	}
+	if want := "Deployment web is rolling out"; unobserved.Message != want {
+		t.Errorf("status.message is %q, want %q", unobserved.Message, want)
+	}
 	empty := statusWith(fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) }))
 	if want := "Deployment web is scaled to zero"; !strings.Contains(empty.Message, want) {
 		t.Errorf("the message %q lacks %q", empty.Message, want)

@@ -70,8 +70,8 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		status.Phase = app.Status.Phase
 	}
 
-	// Released plugins read the message of Ready, so only status.message gets this warning.
-	message := ready.message
+	// Released plugins read the message of Ready, so only status.message is reworded and gets the warning.
+	message := asRollingOut(ready.message)
 	if sync.isTrue() && !sync.stalled {
 		message = sentences(message, hotfixWarning(app, children))
 	}

@@ -20,6 +20,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/test/support/fixture"
 )
@@ -150,7 +151,8 @@ func checkShape(t *testing.T, app *v1alpha1.Application) {
 	if diff := cmp.Diff(want, types); diff != "" {
 		t.Errorf("order of conditions (-want +got):\n%s", diff)
 	}
-	if !strings.HasSuffix(app.Status.Message, fixture.Condition(t, app.Status, "Ready").Message) {
+	ready := strings.Replace(fixture.Condition(t, app.Status, "Ready").Message, podhealth.PhraseUnobserved, "is rolling out", 1)
+	if !strings.HasSuffix(app.Status.Message, ready) {
 		t.Errorf("status.message %.80q (%d bytes) lacks the message of Ready", app.Status.Message, len(app.Status.Message))
 	}
 	if app.Status.Selector != "app=web,owner=application-operator" {

@@ -90,6 +90,8 @@ var _ = Describe("The status of an Application whose pods fail", func() {
 		Expect(s.kubectl(ctx, "events", "--for=appl/tag")).To(
 			ContainSubstring("Revision 2 of Deployment tag is failing: container app cannot pull its image"))
 
+		Expect(s.kubectl(ctx, "events", "--for=appl/crash")).To(ContainSubstring("is failing: container app keeps exiting with exit code 3"))
+
 		By("returning to the working ReplicaSet")
 		returned := time.Now().Truncate(time.Second)
 		for name := range withoutSurge {

@@ -45,6 +45,32 @@ var _ = Describe("Events", func() {
 			`Warning +FieldConflict .*application-operator +.*Deployment web was not updated`))
 	})
 
+	It("repeat the API server's warnings about a child, once for each generation", func(ctx SpecContext) {
+		kubectl(ctx, "label", "namespace", namespace, "pod-security.kubernetes.io/warn=restricted")
+		warnings := func(ctx context.Context) ([]string, error) { return eventNotes(ctx, v1alpha1.ReasonApplyWarning) }
+		Eventually(ctx, func() (string, error) {
+			command, err := env.KubectlCommand(ctx, "create", "deployment", "probe", "--image=a", "--dry-run=server", "--namespace="+namespace)
+			Expect(err).NotTo(HaveOccurred())
+			output, err := command.CombinedOutput()
+			return string(output), err
+		}).Should(ContainSubstring("PodSecurity"))
+
+		given(ctx, "{image: registry.example/web:1, args: [a], port: 80, expose: ClusterIP}")
+		Eventually(ctx, warnings).Should(ConsistOf(And(
+			HavePrefix("The API server warns about Deployment web: would violate PodSecurity"), ContainSubstring("seccompProfile"))))
+
+		By("making the operator restore a field, before and after a restart")
+		for range 2 {
+			editApp(ctx, "ops", "args: null")
+			Eventually(ctx, containerOf(web)).Should(HaveField("Args", HaveLen(1)))
+			whileOperatorIsDown(ctx, func() {})
+		}
+		given(ctx, "{image: registry.example/web:2, args: [a], port: 80, expose: NodePort}")
+		Eventually(ctx, warnings).Should(HaveLen(2))
+		waitForQuiet()
+		Expect(warnings(ctx)).To(HaveLen(2))
+	})
+
 	It("report a conflict on the affected child as well", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)

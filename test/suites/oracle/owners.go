@@ -29,7 +29,9 @@ const oneTimeName = "hotfix"
 func (o owner) isOneTime() bool { return o.name == oneTimeName && o.operation == "Update" }
 
 // isKubectl reports whether the manager is a kubectl command, which counts as a one-time manager under hotfixPolicy Absorb.
-func (o owner) isKubectl() bool { return strings.HasPrefix(o.name, "kubectl") && o.operation == "Update" }
+func (o owner) isKubectl() bool {
+	return strings.HasPrefix(o.name, "kubectl") && o.operation == "Update"
+}
 
 func (o owner) isOperator() bool { return o.name == operatorName && o.operation == "Apply" }
 func (o owner) isHandover() bool { return o.name == handoverName && o.operation == "Apply" }

@@ -13,7 +13,11 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/faultproxy"
 	"mycompany.io/application-operator/test/support/podlives"
 )
@@ -56,6 +60,62 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 
 		Expect(runManualJob(ctx, "{image: 'a:3', replicas: 2}").code).To(BeZero())
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
+		Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonRolledOut).Should(ContainElements(
+			HaveField("Note", HavePrefix("Revision 1 with image a:1: ")), HaveField("Note", HavePrefix("Revision 4 with image a:3: "))))
+	})
+
+	It("prints the Event of a pod that is still being created, before the rollback deletes that pod", func(ctx SpecContext) {
+		startPodDriver(ctx)
+		givenRolledOut(ctx, "{image: 'a:1'}")
+		image := podlives.MissingVolume.Image("2")
+		applySpec(ctx, "{image: '"+image+"'}")
+		var stuck corev1.Pod
+		Eventually(ctx, func(g Gomega) {
+			pods := &corev1.PodList{}
+			g.Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+			g.Expect(pods.Items).To(ContainElement(HaveField("Status.ContainerStatuses", ContainElement(HaveField("Image", image))), &stuck))
+		}).Should(Succeed())
+		for age, secret := range []string{"newest", "older"} {
+			Expect(env.Client.Create(ctx, &corev1.Event{
+				ObjectMeta:     metav1.ObjectMeta{Namespace: namespace, Name: secret},
+				InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: stuck.Name, UID: stuck.UID},
+				Type:           corev1.EventTypeWarning,
+				Reason:         "FailedMount",
+				Message:        `secret "` + secret + `" not found`,
+				LastTimestamp:  metav1.NewTime(time.Now().Add(-time.Duration(age) * time.Minute)),
+			})).To(Succeed())
+		}
+
+		r := plugin(ctx, "wait", "web", flag, "--timeout=3s")
+		Expect(r.code).To(Equal(1))
+		Expect(strings.Count(r.stderr, `FailedMount: secret "newest" not found`)).To(Equal(1), r.stderr)
+		Expect(theContainer(ctx).Image).To(Equal("a:1"))
+	})
+
+	It("says that a Recreate rollout waits for an old pod, and does not roll back", func(ctx SpecContext) {
+		const recreate = "{image: '%s', strategy: {type: Recreate}}"
+		givenRolledOut(ctx, fmt.Sprintf(recreate, "a:1"))
+
+		By("giving the ReplicaSet a pod on a lost node, where no kubelet ends it")
+		pods := &corev1.PodList{}
+		Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+		running := pods.Items[0]
+		old := &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "lost", Labels: running.Labels, OwnerReferences: running.OwnerReferences},
+			Spec:       corev1.PodSpec{NodeName: "lost", Containers: []corev1.Container{{Name: "app", Image: "a:1"}}},
+		}
+		Expect(env.Client.Create(ctx, old)).To(Succeed())
+
+		applySpec(ctx, fmt.Sprintf(recreate, "a:2"))
+		const waits = "waits for its old pods to end"
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring(waits)))
+		r := plugin(ctx, "wait", "web", flag, "--timeout=1s")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring(waits), ContainSubstring("was not rolled back: its old pod "+old.Name)))
+
+		Expect(env.Client.Delete(ctx, old, client.GracePeriodSeconds(0))).To(Succeed())
+		awaitRollout(ctx)
+		Expect(theContainer(ctx).Image).To(Equal("a:2"))
 	})
 
 	It("rolls back a release that was briefly available and keeps crashing", func(ctx SpecContext) {

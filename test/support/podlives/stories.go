@@ -38,6 +38,8 @@ const (
 	Evicted Story = "evicted"
 	// LostNode has a running container, but is no longer ready, because its node has stopped reporting.
 	LostNode Story = "lost-node"
+	// MissingVolume is never created, because a volume cannot be mounted.
+	MissingVolume Story = "missing-volume"
 )
 
 // Repository returns the image repository whose pods follow the story.
@@ -96,6 +98,7 @@ var stories = map[Story][]stage{
 	Unready:        {{recording: "readiness", wasReady: true, age: longAgo}},
 	BrieflyUnready: {{recording: "readiness", wasReady: true, age: longAgo, ticks: 2 * phase}, {recording: running}},
 	Evicted:        {{recording: running, ticks: phase}, {recording: "readiness", wasReady: true, isEvicted: true}},
+	MissingVolume:  {{recording: "missing-volume", age: longAgo}},
 	LostNode:       {{recording: "node-not-ready", age: longAgo}},
 }
 

@@ -164,6 +164,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		v = v.TimedOut(w.timeout)
 	}
 	t.Failure(v, pods)
+	printPodEvent(ctx, t, r.state)
 	t.Warn(v.Warning)
 	warnOfRemovedPorts(ctx, t, r.state)
 	if t.Restoring == 0 {
@@ -174,6 +175,19 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 	}
 	t.Next(w.factory.Target(t.Namespace), v)
 	return true
+}
+
+// printPodEvent prints why a pod is still being created, because a rollback deletes that pod. The state may be nil.
+func printPodEvent(ctx context.Context, t *target, s *state.State) {
+	if s == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	s.ReadPodEvents(ctx, t.client)
+	for pod, event := range s.PodEvents {
+		t.PodEvent(pod, event)
+	}
 }
 
 // warnOfRemovedPorts prints the references to container ports that a release has removed. The state may be nil.

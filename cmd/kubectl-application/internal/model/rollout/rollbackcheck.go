@@ -38,6 +38,9 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 		return s.ReplicaSetsErr
 	}
 	current := revision.Current(s.Deployment, s.ReplicaSets)
+	if pod := blockingOldPod(s, current); pod != nil {
+		return fmt.Errorf("its old pod %s has not ended, and may still hold a volume", pod.Name)
+	}
 	if current == nil {
 		return errors.New("its Deployment has no ReplicaSet for this release")
 	}
@@ -74,6 +77,20 @@ func (t *Tracker) CheckRollback(s *state.State, v Verdict, now time.Time) error 
 		return fmt.Errorf("revision %d has rolled out, and only additional pods are missing", revision.Number(current))
 	case s.PodsErr == nil && !slices.ContainsFunc(pods, hasFailedContainer):
 		return fmt.Errorf("revision %d has rolled out, and none of its containers is failing", revision.Number(current))
+	}
+	return nil
+}
+
+// blockingOldPod returns a pod whose end a Recreate rollout waits for, or nil. The current ReplicaSet may be nil.
+func blockingOldPod(s *state.State, current *appsv1.ReplicaSet) *corev1.Pod {
+	hasAskedForPods := current != nil && ptr.Deref(current.Spec.Replicas, 1) > 0
+	if s.Deployment.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType || hasAskedForPods {
+		return nil
+	}
+	for i := range s.Pods {
+		if phase := s.Pods[i].Status.Phase; phase != corev1.PodSucceeded && phase != corev1.PodFailed {
+			return &s.Pods[i]
+		}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -34,7 +35,7 @@ func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
 	// The Services depend on the ReplicaSets, and the pod Events on the pods.
 	podsErr := s.ReadPods(ctx, c)
 	s.ReadServices(ctx, c)
-	s.readPodEvents(ctx, c)
+	s.ReadPodEvents(ctx, c)
 
 	running.Wait()
 	return errors.Join(podsErr, eventsErr)
@@ -58,30 +59,45 @@ func (s *State) readAutoscaler(ctx context.Context, c *kube.Client) {
 	}, client.InNamespace(c.Namespace))
 }
 
-// readPodEvents reads the warnings of the first pod that is still being created. Only they name a missing volume, for
-// example.
-func (s *State) readPodEvents(ctx context.Context, c *kube.Client) {
+// maxPodEventLists bounds the requests of ReadPodEvents.
+const maxPodEventLists = 3
+
+// ReadPodEvents reads the newest warning of one pod that is still being created. Only that Event names a missing
+// volume, for example. Without the permission to list Events, it finds none.
+func (s *State) ReadPodEvents(ctx context.Context, c *kube.Client) {
+	lists := 0
 	for i := range s.Pods {
 		pod := &s.Pods[i]
-		if reason := OfPod(pod).Reason; reason != "ContainerCreating" && reason != "PodInitializing" {
+		reason := OfPod(pod).Reason
+		isBeingCreated := reason == "ContainerCreating" || reason == "PodInitializing"
+		if !isBeingCreated || pod.DeletionTimestamp != nil {
 			continue
 		}
 		events := &corev1.EventList{}
-		// The error is ignored, because ReadEvents reports a missing permission.
-		_ = c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name})
-		var last *corev1.Event
-		for n := range events.Items {
-			e := &events.Items[n]
-			isNewer := last == nil || last.LastTimestamp.Before(&e.LastTimestamp)
-			if e.Type == corev1.EventTypeWarning && e.Reason != "FailedScheduling" && isNewer {
-				last = e
-			}
+		if c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}) != nil {
+			return
 		}
-		if last != nil {
-			s.PodEvents = map[string]string{pod.Name: last.Reason + ": " + last.Message}
+		warnings := slices.DeleteFunc(events.Items, func(e corev1.Event) bool {
+			return e.Type != corev1.EventTypeWarning || e.Reason == "FailedScheduling"
+		})
+		if len(warnings) > 0 {
+			newest := slices.MaxFunc(warnings, func(a, b corev1.Event) int { return LastSeen(&a).Compare(LastSeen(&b)) })
+			s.PodEvents = map[string]string{pod.Name: newest.Reason + ": " + newest.Message}
+			return
 		}
-		return
+		lists++
+		if lists == maxPodEventLists {
+			return
+		}
 	}
+}
+
+// LastSeen returns the time of an Event's last occurrence, whichever API has written the Event.
+func LastSeen(e *corev1.Event) time.Time {
+	if e.Series != nil {
+		return e.Series.LastObservedTime.Time
+	}
+	return cmp.Or(e.LastTimestamp.Time, e.EventTime.Time)
 }
 
 // Endpoints counts the endpoints of a Service.

@@ -58,14 +58,11 @@ func (r *Report) EventsAfter(shown []string) []Event {
 
 func newEvent(event *corev1.Event) Event {
 	e := Event{
-		Last: event.LastTimestamp, Type: event.Type, Reason: event.Reason, Message: event.Message, Count: max(event.Count, 1),
+		Last: metav1.NewTime(state.LastSeen(event)), Type: event.Type, Reason: event.Reason, Message: event.Message, Count: max(event.Count, 1),
 		Object: fmt.Sprintf("%s/%s", strings.ToLower(event.InvolvedObject.Kind), event.InvolvedObject.Name),
 	}
 	if event.Series != nil {
-		e.Last, e.Count = metav1.Time{Time: event.Series.LastObservedTime.Time}, event.Series.Count
-	}
-	if e.Last.IsZero() {
-		e.Last = metav1.Time{Time: event.EventTime.Time}
+		e.Count = event.Series.Count
 	}
 	return e
 }

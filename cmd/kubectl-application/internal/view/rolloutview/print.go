@@ -62,6 +62,11 @@ func (p *Progress) Failure(v rollout.Verdict, pods []rollout.PodFailure) {
 	}
 }
 
+// PodEvent prints a Warning Event of a pod.
+func (p *Progress) PodEvent(pod, event string) {
+	fmt.Fprintf(p.ErrOut, "pod %s has the Event %s\n", printable.Text(pod), printable.Text(event))
+}
+
 // Unknown prints why the Application cannot be judged.
 func (p *Progress) Unknown(err error) {
 	when := ""
