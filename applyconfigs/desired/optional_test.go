@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -98,6 +99,51 @@ func TestRouteIsJudgedByCurrentStatusEntriesInAnyOrder(t *testing.T) {
 				t.Errorf("%s, %s: got %q, want %q", name, order, got, c.want)
 			}
 			slices.Reverse(route.Status.Parents)
+		}
+	}
+}
+
+func TestRouteStatusIsMatchedAsGatewaysWriteIt(t *testing.T) {
+	const accepted, pending, denied = "", v1alpha1.ReasonRoutePending, v1alpha1.ReasonRouteRejected
+	for _, c := range []struct {
+		name string
+		// parents are those of the spec. accepting and rejecting are those of the status entries.
+		parents, accepting, rejecting string
+		want                          string
+	}{
+		{name: "an added listener accepts", parents: "{name: edge}", accepting: "{name: edge, sectionName: http}", want: accepted},
+		{name: "an added listener rejects", parents: "{name: edge}", rejecting: "{name: edge, sectionName: http}", want: denied},
+		{
+			name: "one of two listeners accepts", parents: "{name: edge}",
+			accepting: "{name: edge, sectionName: https}", rejecting: "{name: edge, sectionName: http}", want: accepted,
+		},
+		{name: "the port is omitted", parents: "{name: edge, port: 80}", accepting: "{name: edge}", want: accepted},
+		{name: "the port is omitted in a rejection", parents: "{name: edge, port: 80}", rejecting: "{name: edge, sectionName: http}", want: denied},
+		{name: "another port", parents: "{name: edge, port: 80}", accepting: "{name: edge, port: 443}", want: pending},
+		{name: "another listener", parents: "{name: edge, sectionName: https}", accepting: "{name: edge, sectionName: http}", want: pending},
+		{
+			name: "the entry of another parent", parents: "{name: edge, port: 443}, {name: edge, sectionName: http}",
+			accepting: "{name: edge, sectionName: http}", want: pending,
+		},
+	} {
+		parse := func(text string) (references []gatewayv1.ParentReference) {
+			if err := yaml.UnmarshalStrict([]byte("["+text+"]"), &references); err != nil {
+				t.Fatal(err)
+			}
+			return references
+		}
+		route := &gatewayv1.HTTPRoute{}
+		route.Spec.ParentRefs = parse(c.parents)
+		for status, references := range map[metav1.ConditionStatus]string{metav1.ConditionTrue: c.accepting, metav1.ConditionFalse: c.rejecting} {
+			for _, reference := range parse(references) {
+				route.Status.Parents = append(route.Status.Parents, gatewayv1.RouteParentStatus{
+					ParentRef:  reference,
+					Conditions: []metav1.Condition{{Type: "Accepted", Status: status}, {Type: "ResolvedRefs", Status: metav1.ConditionTrue}},
+				})
+			}
+		}
+		if got := desired.RowOf("HTTPRoute").Observe(route, nil).Unreachable; got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package desired
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -84,10 +85,27 @@ func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
 	return o
 }
 
-// verdictOf reports whether a controller of a parent has accepted the current route, or returns the condition with which
-// one has rejected it.
+// verdictOf reports whether a parent has accepted the current route, or returns the condition with which it has rejected it.
+// Some gateways report each listener separately, and one that accepts the route is enough.
 func verdictOf(live *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference) (accepted bool, rejection *metav1.Condition) {
+	byListener := map[gatewayv1.SectionName][]gatewayv1.RouteParentStatus{}
 	for _, entry := range currentEntries(live, parent) {
+		listener := ptr.Deref(entry.ParentRef.SectionName, "")
+		byListener[listener] = append(byListener[listener], entry)
+	}
+	for _, listener := range slices.Sorted(maps.Keys(byListener)) {
+		isAccepted, condition := verdictOfListener(live, byListener[listener])
+		if isAccepted {
+			return true, nil
+		}
+		rejection = cmp.Or(rejection, condition)
+	}
+	return false, rejection
+}
+
+// verdictOfListener is verdictOf for the entries of one listener. A rejection by any controller counts.
+func verdictOfListener(live *gatewayv1.HTTPRoute, entries []gatewayv1.RouteParentStatus) (accepted bool, rejection *metav1.Condition) {
+	for _, entry := range entries {
 		isComplete := true
 		for _, needed := range []gatewayv1.RouteConditionType{gatewayv1.RouteConditionAccepted, gatewayv1.RouteConditionResolvedRefs} {
 			c := meta.FindStatusCondition(entry.Conditions, string(needed))
@@ -109,7 +127,7 @@ func verdictOf(live *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference) (acc
 func currentEntries(live *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference) []gatewayv1.RouteParentStatus {
 	var all, current []gatewayv1.RouteParentStatus
 	for _, entry := range live.Status.Parents {
-		if !isSameParent(entry.ParentRef, parent, live.Namespace) {
+		if !isAbout(live, entry.ParentRef, parent) {
 			continue
 		}
 		all = append(all, entry)
@@ -121,6 +139,22 @@ func currentEntries(live *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference)
 		return current
 	}
 	return all
+}
+
+// isAbout reports whether the reference in a status entry stands for a parent of the spec. A gateway may add the name of
+// the listener, as NGINX Gateway Fabric does, and may omit the port, as Kong does too.
+func isAbout(live *gatewayv1.HTTPRoute, reported, parent gatewayv1.ParentReference) bool {
+	isReported := func(other gatewayv1.ParentReference) bool { return isSameParent(reported, other, live.Namespace) }
+	if slices.ContainsFunc(live.Spec.ParentRefs, isReported) {
+		return isReported(parent)
+	}
+	if parent.SectionName == nil {
+		reported.SectionName = nil
+	}
+	if reported.Port == nil || parent.Port == nil {
+		reported.Port = parent.Port
+	}
+	return isSameParent(reported, parent, live.Namespace)
 }
 
 // isSameParent compares two parent references. A missing namespace equals the route's own, which a controller may fill in.

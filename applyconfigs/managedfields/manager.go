@@ -31,7 +31,8 @@ type Manager struct {
 // omits a count of 0, so the API server removes the field from its owners and records no new owner.
 var ScaledToZero = Manager{Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale"}
 
-// Autoscaler is the manager under which the HorizontalPodAutoscaler controller sets the replicas.
+// Autoscaler is the manager under which the HorizontalPodAutoscaler controller sets the replicas in upstream
+// Kubernetes. [Manager.IsHorizontalPodAutoscaler] also recognizes other distributions.
 var Autoscaler = Manager{Name: "kube-controller-manager", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale"}
 
 // Applier returns the named manager that applies to the main resource.

@@ -45,8 +45,11 @@ func Replace(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, e
 // returns false if there is no such claim, or if the intent does not set the replicas.
 func WithoutScalerClaim(intent *ownership.Intent, live metav1.Object) ([]metav1.ManagedFieldsEntry, bool) {
 	rewrite, err := ownership.NewRewrite(live)
-	isAutoscaler := func(m managedfields.Manager) bool { return m == managedfields.Autoscaler }
-	if err != nil || !intent.Fields().Has(replicasPath) || len(rewrite.Drop(fieldpath.NewSet(replicasPath), isAutoscaler)) == 0 {
+	if err != nil || !intent.Fields().Has(replicasPath) {
+		return nil, false
+	}
+	losers := rewrite.Drop(fieldpath.NewSet(replicasPath), managedfields.Manager.IsHorizontalPodAutoscaler)
+	if len(losers) == 0 {
 		return nil, false
 	}
 	entries, err := rewrite.Entries()

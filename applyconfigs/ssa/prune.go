@@ -107,8 +107,8 @@ func (a *Applier) listControlled(
 	list := reflect.New(reflect.TypeOf(of).Elem()).Interface().(client.ObjectList)
 	list.GetObjectKind().SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	switch err := a.Client.List(ctx, list, client.InNamespace(owner.GetNamespace()), client.UnsafeDisableDeepCopy); {
-	case meta.IsNoMatchError(err):
-		return kind, nil, nil // the CustomResourceDefinition of an optional child is not installed
+	case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
+		return kind, nil, nil // the CustomResourceDefinition of an optional child is not installed, or no longer
 	case err != nil:
 		return kind, nil, err
 	}

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"sigs.k8s.io/yaml"
 )
@@ -86,5 +89,35 @@ func TestKrewManifestIsValid(t *testing.T) {
 		if !seen[platform] {
 			t.Errorf("platform %s is missing", platform)
 		}
+	}
+}
+
+func TestKrewManifestHasTheChecksumsOfTheRelease(t *testing.T) {
+	root := t.TempDir()
+	krew := filepath.Join(root, "deploy", "krew")
+	const checksums = "1111  kubectl-application_v1.2.3_linux_amd64.tar.gz\n2222  kubectl-application_v1.2.3_windows_amd64.zip\n"
+	err := errors.Join(
+		os.CopyFS(krew, os.DirFS(filepath.Join("..", "..", "deploy", "krew"))),
+		os.CopyFS(root, fstest.MapFS{"dist/checksums.txt": {Data: []byte(checksums)}}),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	// With GO=false, any attempt to build an archive fails.
+	run := func(version string) error {
+		script := exec.CommandContext(t.Context(), "sh", filepath.Join(krew, "package.sh"))
+		script.Env = append(os.Environ(), "GO=false", "VERSION="+version, "URL=u", "HOMEPAGE=h", "PLATFORMS=linux_amd64 windows_amd64")
+		return script.Run()
+	}
+
+	if err := run("v1.2.3"); err != nil {
+		t.Fatal(err)
+	}
+	manifest, err := os.ReadFile(filepath.Join(root, "bin", "krew", "application.yaml"))
+	if err != nil || !strings.Contains(string(manifest), `sha256: "1111"`) || !strings.Contains(string(manifest), `sha256: "2222"`) {
+		t.Errorf("got the error %v and:\n%s", err, manifest)
+	}
+	if run("v1.2.4") == nil {
+		t.Error("the script has used the checksums of another version")
 	}
 }

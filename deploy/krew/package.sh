@@ -1,6 +1,7 @@
 #!/bin/sh
 # Builds the plugin for every platform of the manifest, packs the same archives as `make release`, and writes their
-# manifest, all into bin/krew.
+# manifest, all into bin/krew. If dist/checksums.txt lists an archive, the manifest gets that checksum and nothing is
+# built, because a second build can differ from the published one.
 #
 #	VERSION=v1.2.3 URL=https://downloads.example.com/v1.2.3 HOMEPAGE=https://example.com deploy/krew/package.sh
 #
@@ -22,6 +23,12 @@ checksum() {
 	if command -v sha256sum >/dev/null; then sha256sum "$1"; else shasum -a 256 "$1"; fi | cut -d ' ' -f 1
 }
 
+# released_checksum PLATFORM prints the checksum that `make release` has recorded for this version's archive, if any.
+released_checksum() {
+	[ -f dist/checksums.txt ] || return 0
+	awk -v name="kubectl-application_${VERSION}_$1." 'index($2, name) == 1 { print $1 }' dist/checksums.txt
+}
+
 rm -rf "$output"
 mkdir -p "$output"
 folder=$(mktemp -d)
@@ -40,10 +47,14 @@ for platform in $all; do
 		continue
 		;;
 	esac
-	$GO run ./test/tools/release/artifacts --version="$VERSION" --commit="$COMMIT" --plugin=cmd/kubectl-application --only-plugin="$os/$arch" --output="$folder/release"
-	archive=$output/$(basename "$folder"/release/*)
-	mv "$folder"/release/* "$archive"
-	sed "s|<sha256_$platform>|$(checksum "$archive")|" "$output/application.yaml" >"$folder/manifest"
+	sum=$(released_checksum "$platform")
+	if [ -z "$sum" ]; then
+		$GO run ./test/tools/release/artifacts --version="$VERSION" --commit="$COMMIT" --plugin=cmd/kubectl-application --only-plugin="$os/$arch" --output="$folder/release"
+		archive=$output/$(basename "$folder"/release/*)
+		mv "$folder"/release/* "$archive"
+		sum=$(checksum "$archive")
+	fi
+	sed "s|<sha256_$platform>|$sum|" "$output/application.yaml" >"$folder/manifest"
 	mv "$folder/manifest" "$output/application.yaml"
 done
 echo "krew: $output/application.yaml"

@@ -51,7 +51,7 @@ func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, fi
 	}
 	if exists {
 		remove := wayToRemove(source, conflict)
-		if remove != "" && slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Owner() == managedfields.Autoscaler }) {
+		if remove != "" && slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Owner().IsHorizontalPodAutoscaler() }) {
 			// No count in the spec would match an autoscaler for long.
 			return remove + " or, if no HorizontalPodAutoscaler scales it any more, " + takeField
 		}

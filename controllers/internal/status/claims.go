@@ -64,7 +64,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 			if c.Owner().IsAutoscaler() {
 				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec",
 					result.Describe(), effect)
-				if c.Owner() != managedfields.Autoscaler { // the manager is only presumed to be an autoscaler
+				if !c.Owner().IsHorizontalPodAutoscaler() { // the manager is only presumed to be an autoscaler
 					autoscaler += fmt.Sprintf(" or, if %q no longer scales it, run kubectl application take %s --shared --namespace=%s "+
 						"with that name in --manager", c.Manager, app.Name, app.Namespace)
 				}

@@ -2,6 +2,8 @@
 # on each Gateway that admits routes from the Application's namespace.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
+resources:
+- user_role.yaml
 patches:
 - target:
     kind: (Cluster)?Role

@@ -101,6 +101,25 @@ var _ = DescribeTable("An optional child supports adoption, re-creation, conflic
 	}),
 )
 
+var _ = DescribeTable("A switch from autoscaling to replicas drops only the claim of the autoscaler's controller:",
+	func(ctx SpecContext, manager string, isDropped bool) {
+		given(ctx, "{image: 'a:1', autoscaling: {minReplicas: 2, maxReplicas: 6}}")
+		scale(ctx, manager, 4)
+		Expect(mustGet(ctx, deployment).ManagedFields).To(ContainElement(HaveField("Manager", manager)))
+		write(ctx, "{image: 'a:2', replicas: 3}")
+		if !isDropped {
+			Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, manager, byUpdate, "scale")))
+			return
+		}
+		Eventually(ctx, deployment).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3))))
+		Expect(containerOf(web)(ctx).Image).To(Equal("a:2"))
+	},
+	Entry("on GKE", "vpa-recommender", true),
+	Entry("on k3s", "k3s", true),
+	Entry("on MicroK8s", "kubelite", true),
+	Entry("not that of a downscaler", "kube-downscaler", false),
+)
+
 var _ = Describe("spec.route", func() {
 	const routeCRD = "crd/httproutes.gateway.networking.k8s.io"
 	const routed = "{image: registry.example/web:1, port: 8080, servicePort: 80, expose: ClusterIP, serviceName: front, " +

@@ -170,6 +170,14 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		expectNextRelease(ctx, "")
 	})
 
+	It("is recorded in a core Event if the user may create no other, as with the built-in roles of Kubernetes 1.34", func(ctx SpecContext) {
+		hotfix(ctx)
+		allow(ctx, "editor", rbacv1.PolicyRule{APIGroups: []string{"", "apps", v1alpha1.GroupName}, Resources: []string{"*"}, Verbs: []string{"*"}})
+		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "conflicts", "web", "--as=editor").code }).Should(Equal(1))
+		Expect(plugin(ctx, "take", "web", "--all", "--yes", "--as=editor").stderr).NotTo(ContainSubstring("Event"))
+		Expect(eventsOf(ctx, "FieldTaken")).To(ConsistOf(HaveField("Note", HavePrefix("editor took"))))
+	})
+
 	It("rolls out after the follow-up step printed by the keep command if no operator runs", func(ctx SpecContext) {
 		hotfix(ctx)
 		Expect(env.StopOperator()).To(Succeed())
@@ -273,13 +281,20 @@ var _ = Describe("An autoscaler that competes with spec.replicas", func() {
 		kubectlInNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
 		Expect(succeeds(ctx, "status", "web")).To(ContainSubstring("HorizontalPodAutoscaler scaler and the spec both set the replicas"))
 
-		scale(ctx, "kube-controller-manager", 3)
+		scale(ctx, "k3s", 3)
 		givenSynced(ctx, `{image: "a:1", replicas: 3}`)
 		Expect(syncedMessage(ctx)).To(ContainSubstring("An autoscaler also sets the replicas of Deployment web"))
 		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
-		scale(ctx, "kube-controller-manager", 4)
+		scale(ctx, "k3s", 4)
 		expectNextRelease(ctx, "")
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+	})
+
+	It("gets the count from the keep command under the name that it has on GKE", func(ctx SpecContext) {
+		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
+		scale(ctx, "vpa-recommender", 3)
+		succeeds(ctx, "keep", "web", "--all", "--yes")
+		Expect(theApplication(ctx).Spec.Replicas).To(BeNil())
 	})
 })
 

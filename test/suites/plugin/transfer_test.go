@@ -199,7 +199,7 @@ var _ = Describe("The take command", suite.Core, func() {
 		r = take(ctx, "--field=.spec.replicas", "--yes", "--as=writer")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stderr).To(And(ContainSubstring("Warning: the change was made, but the Event about it could not be created"),
-			ContainSubstring("you may not create events.events.k8s.io")))
+			ContainSubstring("you may not create events in namespace")))
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 	})
 

@@ -50,7 +50,7 @@ func (w *Writer) record(ctx context.Context, e *event, patched *unstructured.Uns
 	if len(validation.IsDNS1123Subdomain(name)) > 0 { // some kinds allow more characters than Events do
 		name = fmt.Sprintf("%s.%x", kube.PluginManager, now.UnixNano())
 	}
-	err := w.client.Create(ctx, &eventsv1.Event{
+	recorded := &eventsv1.Event{
 		ObjectMeta:          metav1.ObjectMeta{Namespace: cmp.Or(e.regarding.GetNamespace(), metav1.NamespaceDefault), Name: name},
 		EventTime:           now,
 		ReportingController: v1alpha1.GroupName + "/" + kube.PluginManager,
@@ -61,9 +61,28 @@ func (w *Writer) record(ctx context.Context, e *event, patched *unstructured.Uns
 		Related:             related,
 		Note:                printable.Bound(printable.Text(w.userName(ctx))+" "+e.note, maxNote),
 		Type:                corev1.EventTypeNormal,
-	})
+	}
+	err := w.client.Create(ctx, recorded)
+	if apierrors.IsForbidden(err) { // the built-in roles of Kubernetes 1.34 allow only core Events
+		err = w.client.Create(ctx, asCoreEvent(recorded))
+	}
 	if err != nil && !(e.isOptional && apierrors.IsForbidden(err)) {
 		w.warn("the change was made, but the Event about it could not be created: %v", err)
+	}
+}
+
+func asCoreEvent(e *eventsv1.Event) *corev1.Event {
+	return &corev1.Event{
+		ObjectMeta:          e.ObjectMeta,
+		EventTime:           e.EventTime,
+		ReportingController: e.ReportingController,
+		ReportingInstance:   e.ReportingInstance,
+		Action:              e.Action,
+		Reason:              e.Reason,
+		InvolvedObject:      e.Regarding,
+		Related:             e.Related,
+		Message:             e.Note,
+		Type:                e.Type,
 	}
 }
 

@@ -129,7 +129,7 @@ func (o Owner) Identity() managedfields.Manager {
 // for a manager that does not write again.
 func (o Owner) Advice() string {
 	switch manager := o.Identity(); {
-	case manager == managedfields.Autoscaler:
+	case manager.IsHorizontalPodAutoscaler():
 		return words.AutoscalerWarning
 	case manager == record.Kept:
 		return fmt.Sprintf("%q protects a kept value from a GitOps tool that has reset the spec: put the value into Git, or take the field", o.Manager)

@@ -247,7 +247,7 @@ func (c *conflict) candidates(options KeepOptions) iter.Seq[*Edit] {
 		all := []func() []*Edit{c.copyLiveValue, c.removeFromSpec}
 		if options.Unset {
 			all = all[1:]
-		} else if c.field.Conflicts[0].Owner() == managedfields.Autoscaler {
+		} else if c.field.Conflicts[0].Owner().IsHorizontalPodAutoscaler() {
 			slices.Reverse(all) // prefer unsetting, because the autoscaler will change the count again
 		}
 		for _, edits := range all {

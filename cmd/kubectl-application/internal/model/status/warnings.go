@@ -163,7 +163,7 @@ func shared(target shell.Target, s *state.State) *Warning {
 			continue
 		}
 		for _, c := range sources.Shared(child.Object.GroupVersionKind().Kind, child.Live) {
-			if c.Owner() != managedfields.Autoscaler {
+			if !c.Owner().IsHorizontalPodAutoscaler() {
 				fields, managers = append(fields, c.Path), append(managers, c.Owner())
 			}
 		}

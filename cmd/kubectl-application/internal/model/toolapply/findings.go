@@ -223,7 +223,10 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 // bookkeeping of controllers, such as their finalizers.
 func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 	parts := p.partsOutsideManifest(after, p.others(), func(owner managedfields.Entry, path fieldpath.Path) bool {
-		isFromController := owner.Name == managedfields.Autoscaler.Name && owner.Subresource == ""
+		// The controller manager's other controllers write under the same name as its autoscaler.
+		scaler := managedfields.Autoscaler
+		scaler.Name = owner.Name
+		isFromController := scaler.IsHorizontalPodAutoscaler() && owner.Subresource == ""
 		isBookkeeping := isFromController || path.Equals(tools.LastAppliedPath) ||
 			managedfields.IsWithin(path, finalizersPath) || managedfields.IsWithin(path, ownerReferencesPath)
 		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.Absorbs(owner)

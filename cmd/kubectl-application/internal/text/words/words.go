@@ -18,7 +18,7 @@ import (
 // ScaledToZeroOwner describes the pseudo-manager managedfields.ScaledToZero in messages.
 const ScaledToZeroOwner = "no recorded owner (left by a scale to zero)"
 
-// AutoscalerWarning is the warning for a user who takes the replica count from managedfields.Autoscaler.
+// AutoscalerWarning is the warning for a user who takes the replica count from a HorizontalPodAutoscaler.
 const AutoscalerWarning = `A HorizontalPodAutoscaler sets the number of replicas, and will do so again: delete it first, or keep the live value, ` +
 	`which removes replicas from the spec`
 

@@ -112,7 +112,7 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 		}
 	}
 	fmt.Fprintf(b, "  owner: %s\n  value: %s\n", describeChange(before, after), describeChange(live, then))
-	if change.Verb == claims.VerbTake && slices.Contains(field.From, managedfields.Autoscaler) {
+	if change.Verb == claims.VerbTake && slices.ContainsFunc(field.From, managedfields.Manager.IsHorizontalPodAutoscaler) {
 		fmt.Fprintf(b, "  %s\n", words.AutoscalerWarning)
 	}
 }
