@@ -16,8 +16,19 @@ func Explainer(intent *ownership.Intent, live ownership.Object) (func(...metav1.
 	}, err
 }
 
-// IsSimpleChange reports whether an edit takes the shortcut.
-var IsSimpleChange = isSimpleChange
+// TakeShortcut returns the plan that the shortcut computes, or nil if the shortcut does not apply.
+func TakeShortcut(intent *ownership.Intent, live ownership.Object) *Plan {
+	if plan := (&Plan{Desired: intent, Live: live, Target: intent}); plan.takeShortcut() {
+		return plan
+	}
+	return nil
+}
+
+// ComputeByMerge returns the plan that is computed without a shortcut.
+func ComputeByMerge(intent *ownership.Intent, live ownership.Object, o Options) (*Plan, error) {
+	plan := &Plan{Desired: intent, Live: live, Target: intent}
+	return plan, plan.computeByMerge(o)
+}
 
 // BlockOnTakenFields returns the blocked plan that the conflict shortcut computes, or nil if the shortcut does not apply.
 func BlockOnTakenFields(intent *ownership.Intent, live ownership.Object) *Plan {

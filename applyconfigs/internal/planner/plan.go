@@ -94,6 +94,11 @@ func (p *Plan) compute(o Options) (err error) {
 			return nil
 		}
 	}
+	return p.computeByMerge(o)
+}
+
+// computeByMerge fills the plan for an existing object by predicting the API server's merge.
+func (p *Plan) computeByMerge(o Options) error {
 	narrowed, err := p.Target.YieldDefaults(p.Live)
 	if err == nil {
 		narrowed, err = withLiveIPFamilies(narrowed, p.Live)

@@ -12,13 +12,17 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-var specField = fieldpath.MakePathOrDie("spec")[0]
+var (
+	specPath           = fieldpath.MakePathOrDie("spec")
+	specField          = specPath[0]
+	podAnnotationsPath = fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations")
+)
 
 // takeShortcut fills the plan without running a merge, if the object needs no apply or a single one that cannot conflict.
 // That covers most reconciles. It reports whether it has filled the plan.
 func (p *Plan) takeShortcut() bool {
 	changed, fits := p.Target.FitsBut(p.Live)
-	if !fits || IsHandedOver(p.Live, p.Target.Manager()) {
+	if !fits || p.Target.Fields().Has(replicasPath) && IsHandedOver(p.Live, p.Target.Manager()) {
 		return false
 	}
 	if !changed.Empty() && !isSimpleChange(p.Target, p.Live, changed) {
@@ -61,10 +65,10 @@ func (p *Plan) blockOnTakenFields() bool {
 }
 
 // isSimpleChange reports whether new values for these fields can neither conflict nor leave a field behind: they are
-// all in the spec, no other field depends on them, and no other manager owns a part of the spec.
+// all in the spec, no other field depends on them, and no other manager owns a part of the spec that could matter.
 func isSimpleChange(intent *ownership.Intent, live ownership.Object, changed *fieldpath.Set) bool {
 	for _, entry := range live.GetManagedFields() {
-		if managedfields.ManagerOf(&entry) != intent.Manager() && mayOwnSpec(&entry) {
+		if managedfields.ManagerOf(&entry) != intent.Manager() && mayOwnSpec(&entry) && !ownsOnlyUnrelatedFields(&entry, intent) {
 			return false
 		}
 	}
@@ -78,6 +82,23 @@ func isSimpleChange(intent *ownership.Intent, live ownership.Object, changed *fi
 // mayOwnSpec reports whether an entry has fields of the spec.
 func mayOwnSpec(entry *metav1.ManagedFieldsEntry) bool {
 	return entry.FieldsV1 == nil || bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`))
+}
+
+// ownsOnlyUnrelatedFields reports whether an entry's only fields in the spec are the replica count and pod annotations, and the intent
+// sets none of them. Autoscalers, the hand-over manager and kubectl rollout restart leave such entries.
+func ownsOnlyUnrelatedFields(entry *metav1.ManagedFieldsEntry, intent *ownership.Intent) bool {
+	parsed, err := managedfields.Parse([]metav1.ManagedFieldsEntry{*entry})
+	// At another API version, the same path may be another field.
+	if err != nil || entry.APIVersion != intent.GroupVersionKind().GroupVersion().String() {
+		return false
+	}
+	for _, path := range managedfields.LeavesWithin(parsed[0].Fields, specPath) {
+		isIndependent := path.Equals(replicasPath) || managedfields.IsWithin(path, podAnnotationsPath)
+		if !isIndependent || intent.Fields().Has(path) {
+			return false
+		}
+	}
+	return true
 }
 
 // hasDependentFields reports whether other fields depend on the value of a field.
