@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/bench/compare"
 )
 
-// comparison holds the flags of the compare and shards benchmarks.
+// comparison holds the flags of the benchmarks compare, typical and shards.
 type comparison struct {
 	options              compare.Options
 	sizes, foreign       string
@@ -23,19 +23,27 @@ type comparison struct {
 }
 
 func (c *comparison) register(flags *flag.FlagSet) {
-	flags.StringVar(&c.sizes, "sizes", "", "compare, shards, load, memory: numbers of Applications. Empty: 200; 600 for shards; 1000,2000,3000 typical ones for memory.")
-	flags.StringVar(&c.foreign, "foreign", "0", "compare, shards: numbers of unrelated Deployments and Services.")
-	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, shards: number of times that each side is measured.")
+	flags.StringVar(&c.sizes, "sizes", "", "compare, typical, shards, load, memory: numbers of Applications. Empty: 200; 600 for shards; 1000,2000,3000 typical ones for memory.")
+	flags.StringVar(&c.foreign, "foreign", "0", "compare, typical, shards: numbers of unrelated Deployments and Services.")
+	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, typical, shards: number of times that each side is measured.")
 	flags.BoolVar(&c.options.Full, "full", false, "compare, shards: measure on the full control plane, where Deployments roll out.")
 	flags.StringVar(&c.sides, "sides", strings.Join(compare.Sides(), ","), "compare: programs to measure.")
-	flags.StringVar(&c.options.Baseline, "baseline", "", "compare, resync: binary of another build of the operator, to measure as one more side.")
-	flags.StringVar(&c.operatorFlags, "operator-flags", "--max-concurrent-reconciles=8", "compare, shards: flags of the operator, separated by spaces.")
-	flags.StringVar(&c.output, "json", "", "compare, shards: file for the results of each round, as JSON Lines.")
-	flags.StringVar(&c.options.Profiles, "profile", "", "compare: folder for CPU profiles of the operator, one for each phase.")
+	flags.StringVar(&c.options.Baseline, "baseline", "", "compare, typical, resync: binary of another build of the operator, to measure as one more side.")
+	flags.StringVar(&c.operatorFlags, "operator-flags", "--max-concurrent-reconciles=8", "compare, typical, shards: flags of the operator, separated by spaces.")
+	flags.StringVar(&c.output, "json", "", "compare, typical, shards: file for the results of each round, as JSON Lines.")
+	flags.StringVar(&c.options.Profiles, "profile", "", "compare, typical: folder for CPU profiles of the operator, one for each phase.")
 }
 
 func (c *comparison) run(ctx context.Context) error {
 	figures, err := c.measure(ctx, c.options, "200")
+	return errors.Join(err, compare.Write(os.Stdout, figures))
+}
+
+// runTypical measures the operator, and the baseline if there is one, with typical Applications and without pods.
+func (c *comparison) runTypical(ctx context.Context) error {
+	o := c.options
+	o.Typical, o.Full, o.Sides = true, false, []string{compare.Operator}
+	figures, err := c.measure(ctx, o, "200")
 	return errors.Join(err, compare.Write(os.Stdout, figures))
 }
 
@@ -55,7 +63,9 @@ func (c *comparison) measure(ctx context.Context, o compare.Options, sizes strin
 	}
 	o.OperatorEnv = environment(container)
 	o.OperatorFlags = strings.Fields(c.operatorFlags)
-	o.Sides = strings.Split(c.sides, ",")
+	if o.Sides == nil {
+		o.Sides = strings.Split(c.sides, ",")
+	}
 	if o.Sizes, err = numbers(cmp.Or(c.sizes, sizes)); err != nil {
 		return nil, fmt.Errorf("-sizes: %w", err)
 	}

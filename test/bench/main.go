@@ -38,6 +38,7 @@ func run(ctx context.Context, args []string) error {
 	var c comparison
 	benchmarks := []benchmark{
 		{"compare", c.run},
+		{"typical", c.runTypical},
 		{"shards", c.runShards},
 		{"memory", func(ctx context.Context) error { return measureMemory(ctx, cmp.Or(c.sizes, "1000,2000,3000")) }},
 		{"bystander", measureBystander},

@@ -18,6 +18,8 @@ type Options struct {
 	Sizes, Foreign []int
 	// Full measures on the full control plane, where Deployments roll out.
 	Full bool
+	// Typical measures typical Applications, which only the operator and the baseline support.
+	Typical bool
 	// Rounds is the number of times that each side is measured.
 	Rounds int
 	// Sides lists the programs to measure, as a subset of the function Sides' result.
@@ -64,7 +66,7 @@ func Run(ctx context.Context, o Options) (all []Figures, err error) {
 		}
 		created = max(created, foreign)
 		for _, applications := range o.Sizes {
-			setting := Setting{Applications: applications, Foreign: created, Full: o.Full}
+			setting := Setting{Applications: applications, Foreign: created, Full: o.Full, Typical: o.Typical}
 			figures, err := runRounds(ctx, env, sides, setting, o.Rounds)
 			all = append(all, figures...)
 			if err != nil {

@@ -60,7 +60,10 @@ func mebibytes(bytes int64) float64 { return float64(bytes) / (1 << 20) }
 // writeGoals writes a table of the operator's figures, and whether the median of each is within its goal.
 func writeGoals(to io.Writer, setting Setting, all []Figures) error {
 	goals := goals
-	if setting.Full {
+	switch {
+	case setting.Typical:
+		goals = typicalGoals
+	case setting.Full:
 		goals = fullGoals
 	}
 	table := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)

@@ -7,7 +7,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -45,14 +47,26 @@ func (t *turn) writeAll(ctx context.Context, image string) error {
 	return t.each(ctx, func(ctx context.Context, i int) error { return t.write(ctx, i, image) })
 }
 
-// write applies an Application with an image. The shard label assigns it to one of the side's processes.
-func (t *turn) write(ctx context.Context, i int, image string) error {
+// ordinaryManifest returns a small Application with an image, as JSON. The shard label assigns it to one of the side's processes.
+func (t *turn) ordinaryManifest(i int, image string) ([]byte, error) {
 	spec, err := yaml.YAMLToJSON([]byte(workload.OrdinaryWith(image)))
+	if err != nil {
+		return nil, err
+	}
+	return fmt.Appendf(nil, `{"apiVersion": %q, "kind": %q, "metadata": {"name": %q, "labels": {%q: %q}}, "spec": %s}`,
+		v1alpha1.SchemeGroupVersion, v1alpha1.Kind, nameOf(i), shardLabel, shardOf(i%len(t.pids())), spec), nil
+}
+
+// write applies an Application with an image.
+func (t *turn) write(ctx context.Context, i int, image string) error {
+	manifest := t.ordinaryManifest
+	if t.Typical {
+		manifest = t.typicalManifest
+	}
+	body, err := manifest(i, image)
 	if err != nil {
 		return err
 	}
-	body := fmt.Appendf(nil, `{"apiVersion": %q, "kind": %q, "metadata": {"name": %q, "labels": {%q: %q}}, "spec": %s}`,
-		v1alpha1.SchemeGroupVersion, v1alpha1.Kind, nameOf(i), shardLabel, shardOf(i%len(t.pids())), spec)
 	written, err := t.patch(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind), nameOf(i), client.RawPatch(types.ApplyPatchType, body), user)
 	if err != nil {
 		return err
@@ -122,7 +136,9 @@ func (t *turn) missing(ctx context.Context, image string) (int, error) {
 
 // clear deletes all Applications and children with one request per kind, and waits until the last pod is gone.
 func (t *turn) clear(ctx context.Context) error {
-	for _, object := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
+	for _, object := range []client.Object{
+		&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}, &autoscalingv2.HorizontalPodAutoscaler{}, &policyv1.PodDisruptionBudget{},
+	} {
 		if err := t.env.Client.DeleteAllOf(ctx, object, client.InNamespace(t.namespace)); err != nil {
 			return fmt.Errorf("deleting all %T: %w", object, err)
 		}

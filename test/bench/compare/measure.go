@@ -16,7 +16,7 @@ func (t *turn) measure(ctx context.Context, p phase) (f Figures, err error) {
 	ctx, cancel := context.WithTimeout(ctx, phaseTimeout)
 	defer cancel()
 	if p.prepare != nil {
-		if err := p.prepare(t); err != nil {
+		if err := p.prepare(ctx, t); err != nil {
 			return f, err
 		}
 	}

@@ -11,12 +11,15 @@ import (
 	"mycompany.io/application-operator/test/bench/workload"
 )
 
+// step is an action of the simulated users.
+type step func(ctx context.Context, t *turn) error
+
 // phase is one measured step of the benchmark, such as creating or editing all Applications.
 type phase struct {
 	name string
 	// prepare, if not nil, runs before the measurement starts.
-	prepare func(t *turn) error
-	act     func(ctx context.Context, t *turn) error
+	prepare step
+	act     step
 	// image, if not empty, is the image that all Deployments must have at the end of the phase.
 	image string
 	// written is set if the phase writes Applications, so that each side must write too. The limit side skips other phases.
@@ -45,23 +48,44 @@ var (
 
 // phases run in this order, and each starts from the state that the previous one left.
 var phases = []phase{
-	{name: "burst", written: true, full: true, image: workload.Image, act: func(ctx context.Context, t *turn) error {
-		return t.writeAll(ctx, workload.Image)
-	}},
-	{name: "edit", written: true, full: true, image: edited, act: func(ctx context.Context, t *turn) error {
-		return t.writeAll(ctx, edited)
-	}},
+	releasePhase("burst", workload.Image, nil),
+	releasePhase("edit", edited, nil),
 	{name: "ready", written: true, full: true, needsPods: true, maxAffected: singles, act: measureReadyDelays},
 	{name: "single", written: true, maxAffected: singles, act: writeSome},
 	{name: "touch", act: func(ctx context.Context, t *turn) error {
 		return t.patchChildren(ctx, `{"metadata": {"labels": {"touched": "yes"}}}`, deploymentKind, serviceKind)
 	}},
 	{name: "steady", act: waitWithoutChanges},
-	{name: "restart", prepare: (*turn).stop, act: func(ctx context.Context, t *turn) error { return t.start(ctx) }},
+	restartPhase("restart"),
 	{name: "conflict", act: func(ctx context.Context, t *turn) error {
 		return t.patchChildren(ctx, fmt.Sprintf(`{"spec": {"replicas": %d}}`, workload.Replicas+1), deploymentKind)
 	}},
 	{name: "contested", act: waitWithoutChanges},
+}
+
+// releasePhase returns a phase that applies all Applications with an image. If change is not nil, it runs first, and the side reacts to
+// it before the measurement starts.
+func releasePhase(name, image string, change step) phase {
+	p := phase{name: name, written: true, full: true, image: image, act: func(ctx context.Context, t *turn) error { return t.writeAll(ctx, image) }}
+	if change != nil {
+		p.prepare = func(ctx context.Context, t *turn) error {
+			if err := change(ctx, t); err != nil {
+				return err
+			}
+			_, err := t.waitUntilIdle(ctx)
+			return err
+		}
+	}
+	return p
+}
+
+// restartPhase returns a phase that restarts the side.
+func restartPhase(name string) phase {
+	return phase{
+		name:    name,
+		prepare: func(_ context.Context, t *turn) error { return t.stop() },
+		act:     func(ctx context.Context, t *turn) error { return t.start(ctx) },
+	}
 }
 
 func waitWithoutChanges(ctx context.Context, _ *turn) error { return pause(ctx, steady) }

@@ -21,11 +21,23 @@ type Setting struct {
 	Foreign int `json:"foreign"`
 	// Full is set on the full control plane, where Deployments roll out.
 	Full bool `json:"full"`
+	// Typical is set if the Applications are those of workload.Typical, and not small ones.
+	Typical bool `json:"typical,omitempty"`
+}
+
+func (s Setting) phases() []phase {
+	if s.Typical {
+		return typicalPhases
+	}
+	return phases
 }
 
 // String implements fmt.Stringer.
 func (s Setting) String() string {
 	text := fmt.Sprintf("%d Applications", s.Applications)
+	if s.Typical {
+		text = fmt.Sprintf("%d typical Applications", s.Applications)
+	}
 	if s.Foreign > 0 {
 		text += fmt.Sprintf(", %d foreign objects", s.Foreign)
 	}

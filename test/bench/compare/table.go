@@ -142,7 +142,7 @@ func grouped(all []Figures) (groups [][]Figures) {
 			sides = append(sides, f.Side)
 		}
 	}
-	for _, p := range phases {
+	for _, p := range all[0].phases() {
 		for _, side := range sides {
 			var group []Figures
 			for _, f := range all {

@@ -33,7 +33,7 @@ func (t *turn) take(ctx context.Context) (all []Figures, err error) {
 	if _, err := t.waitUntilIdle(ctx); err != nil {
 		return nil, err
 	}
-	for _, p := range phases {
+	for _, p := range t.phases() {
 		if (t.Full || t.sharded()) && !p.full || p.needsPods && (!t.Full || t.sharded()) || t.name() == Limit && !p.written {
 			continue
 		}
