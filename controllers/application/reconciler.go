@@ -97,7 +97,7 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*v1alpha1.
 	return app, r.APIReader.Get(ctx, key, app)
 }
 
-// reconcile runs the stages. Failures of children are a part of their results; the error is that of the Application itself.
+// reconcile runs the three steps. Failures of children are a part of their results; the error is that of the Application itself.
 func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, mem *memory) error {
 	writeCtx, cancel := reserveTimeToReport(ctx)
 	defer cancel()
@@ -107,37 +107,65 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return r.finalize(ctx, writeCtx, app, mem)
 	}
 
-	// Build the desired state.
-	want, err := r.Intents.Build(app)
+	want, proceed, err := r.prepare(ctx, writeCtx, app, mem)
+	if !proceed {
+		return err
+	}
+	children, results, err := r.applyChildren(writeCtx, app, mem, want)
 	if err != nil {
 		return err
 	}
+	return r.applyStatus(ctx, writeCtx, app, mem, children, results)
+}
+
+// prepare returns the desired state: apply configurations with only the fields that the operator owns. Their builders
+// are in applyconfigs/desired, in deployment.go, service.go and one file for each optional child.
+//
+// If no child may be written, proceed is false, and the status or the error says why.
+func (r *Reconciler) prepare(ctx, writeCtx context.Context, app *v1alpha1.Application, mem *memory) (want *child.Desired, proceed bool, err error) {
+	want, err = r.Intents.Build(app)
+	if err != nil {
+		return nil, false, err
+	}
 	if want.IsLarge() {
 		if err := r.Turns.TakeLarge(client.ObjectKeyFromObject(app)); err != nil {
-			return err
+			return nil, false, err
 		}
 	}
 
 	// Set the finalizer before any child exists that it has to protect.
 	mem.fill(r.WriteBudget, want.Spec())
 	if failed := r.syncFinalizer(writeCtx, app, mem); failed != nil {
-		return r.reportFailure(ctx, app, mem, failed)
+		return nil, false, r.reportFailure(ctx, app, mem, failed)
 	}
 	if cause := stored.Unread(app); cause != "" { // children built from a part of the spec would lose fields
-		return r.Reporter.ReportUnread(ctx, app, &mem.reported, cause)
+		return nil, false, r.Reporter.ReportUnread(ctx, app, &mem.reported, cause)
 	}
+	return want, true, nil
+}
 
-	// Read the live children, take over the fields of former managers, plan the applies, and send them. A stage records
-	// an error in the result of its child, which the later stages then skip.
-	children, err := r.Children.Read(writeCtx, app, want, &mem.children)
+// applyChildren applies the desired state as the field manager "application-operator", and never with force. If another
+// manager owns a field with a different value, the child's result has that conflict.
+func (r *Reconciler) applyChildren(
+	ctx context.Context, app *v1alpha1.Application, mem *memory, want *child.Desired,
+) (*child.Set, []*outcome.Result, error) {
+	children, err := r.Children.Read(ctx, app, want, &mem.children)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	children.Migrate(writeCtx)
-	children.Plan()
-	results := children.Apply(writeCtx)
 
-	// Derive the status from the results, and apply it.
+	// Take over the fields of former managers, plan the applies, and send them. A stage records an error in the result of
+	// its child, which the later stages then skip.
+	children.Migrate(ctx)
+	children.Plan()
+	return children, children.Apply(ctx), nil
+}
+
+// applyStatus applies the status as the field manager "application-operator-status". The status shows each conflict with
+// its field, its manager and the remedy.
+func (r *Reconciler) applyStatus(
+	ctx, writeCtx context.Context, app *v1alpha1.Application, mem *memory, children *child.Set, results []*outcome.Result,
+) error {
 	r.Reporter.AnnounceApplies(app, &mem.reported, results)
 	throttling := r.recordThrottling(mem, results)
 	history := mem.history.Observe(app, results, r.Clock.Now())
