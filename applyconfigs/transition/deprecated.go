@@ -1,6 +1,6 @@
 // Package transition plans the applies that bring a live child to its desired state.
 //
-// Deprecated: Use package [plan].
+// Deprecated: Use together.Plan for a child of an Application, and ssa.Applier.Plan for any other object.
 package transition
 
 import (

@@ -42,6 +42,7 @@ record = RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) \
 	RECORD_OPERATOR=$(BIN)/test/recorded/application-operator RECORD_PLUGIN=$(BIN)/test/recorded/kubectl-application \
 	$(GO) test -count=1 -timeout $(TEST_TIMEOUT) $(BUILD_TESTS) ./test/suites/upgrade -ginkgo.focus='Recording a release.* $(1)'
 
+# OBJECTS=RELEASE records only the results, on the objects of an earlier release whose own plugin lacks some of the commands.
 .PHONY: record-release
 record-release: $(ASSETS) ## Record the objects, plugin results and stable names of release VERSION=v1.2.3; with SOURCE, only the first two, from that checkout
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }

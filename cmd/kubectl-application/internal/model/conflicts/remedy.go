@@ -175,7 +175,7 @@ func (r *remedies) commands(target shell.Target, name string, conflicts []Confli
 	if ofChildren > len(r.left) {
 		title := "To keep the live values"
 		if len(r.left) > 0 {
-			title += " (except " + fieldsOf(r.left) + ", which the spec cannot express)"
+			title += " (except " + fieldsOf(r.left) + ", which keep cannot copy)"
 		}
 		all = append(all, [2]string{title, command("keep", name, "--all")})
 	}
