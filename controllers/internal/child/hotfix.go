@@ -12,7 +12,7 @@ import (
 )
 
 // absorbHotfixes implements hotfixPolicy Absorb. It stores the managedFields that together.Plan assumes, so the operator
-// does what the plugin and the webhook predict. The other migrations have to precede it, because that plan assumes them too.
+// matches the predictions of the plugin and the webhook. The other migrations have to precede it, because that plan assumes them too.
 func (s *Set) absorbHotfixes(ctx context.Context, c *child) error {
 	isOneTime := func(entry metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&entry).IsOneTime() }
 	if s.app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb || !slices.ContainsFunc(c.live.GetManagedFields(), isOneTime) {

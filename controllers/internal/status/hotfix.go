@@ -21,7 +21,7 @@ func areOneTime(conflicts []ownership.Conflict) bool {
 	return !slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return !c.Owner().IsOneTime() })
 }
 
-// hotfixMessage describes conflicts that kubectl commands have caused: what they block, the edit that ends them, and the
+// hotfixMessage describes conflicts that kubectl commands have caused: their effect, the edit that ends them, and the
 // plugin's commands.
 func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
 	blocked := "its changes"

@@ -100,9 +100,6 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 // expectShownOutput runs a command of the manual in the spec's namespace. It repeats a report until the operator has caught up.
 func expectShownOutput(ctx context.Context, folder string, command manual.Command) {
 	GinkgoHelper()
-	if strings.HasPrefix(command.Script, "kubectl application ui") {
-		return // it runs until it is interrupted
-	}
 
 	// The last --namespace wins, and app.yaml stands in for the manifests that Helm renders.
 	prelude := fmt.Sprintf("cd '%s'\n"+`kubectl() { command kubectl "$@" --namespace=%s 2>&1; }; helm() { cat app.yaml; }`+"\n", folder, namespace)
