@@ -180,6 +180,20 @@ handed-over:
 autoscaled:
   spec: {image: registry.example/web:1}
   kubectl: [scale deployment/autoscaled --replicas=2]
+absorbing:
+  notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3, v0.1.0-alpha.4, v0.1.0-alpha.5, v0.1.0-alpha.6, v0.1.0-alpha.7, v0.1.0-alpha.8]
+  spec: {image: registry.example/web:1, replicas: 2, hotfixPolicy: Absorb}
+  kubectl:
+  - rollout restart deployment/absorbing
+  - set env deployment/absorbing EXTRA=1
+  - scale deployment/absorbing --replicas=3
+  - scale deployment/absorbing --replicas=2
+
+# The Deployment lacks an added empty struct until its pods change.
+left-out-struct:
+  notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3, v0.1.0-alpha.4, v0.1.0-alpha.5, v0.1.0-alpha.6, v0.1.0-alpha.7, v0.1.0-alpha.8]
+  spec: {image: registry.example/web:1}
+  edit: {image: registry.example/web:1, securityContext: {}}
 
 # Suspicious but harmless input.
 restart-annotation:
