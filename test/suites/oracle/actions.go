@@ -95,7 +95,7 @@ func (r *run) write(ctx context.Context, s step) error {
 	default:
 		return fmt.Errorf("%s: unsupported verb", s.verb)
 	}
-	return r.recordWrite(before, object, err)
+	return r.recordWrite(s, before, object, err)
 }
 
 // content returns a child with the settings of a step. The setting controlled=NAME adds the Application's controller
@@ -123,11 +123,13 @@ func (r *run) latestVersion(kind string) uint64 {
 	return versions[len(versions)-1].number
 }
 
-// recordWrite remembers the version that an actor's write created, and returns err. A write that changes nothing
+// recordWrite remembers the values and the version of an actor's write, and returns err. A write that changes nothing
 // returns the previous resourceVersion, which is not recorded.
-func (r *run) recordWrite(before uint64, response client.Object, err error) error {
+func (r *run) recordWrite(s step, before uint64, response client.Object, err error) error {
 	if err == nil && response.GetResourceVersion() != "" {
-		if n := number(response.GetResourceVersion()); n > before {
+		n := number(response.GetResourceVersion())
+		r.rememberSent(s, n)
+		if n > before {
 			r.wrote[n] = true
 		}
 	}
@@ -187,7 +189,7 @@ func (r *run) scale(ctx context.Context, apiVersion, kind string, s step) error 
 	}
 	before := r.latestVersion(kind)
 	err = r.world.Client.SubResource("scale").Patch(ctx, object, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(s.actor))
-	return r.recordWrite(before, object, err)
+	return r.recordWrite(s, before, object, err)
 }
 
 // tamperedText is a status value that the operator never writes, so it identifies a field that a person has written.
@@ -221,7 +223,7 @@ func (r *run) patch(ctx context.Context, s step, patchType types.PatchType, cont
 	}
 	object, before := r.objectRef(s.kind), r.latestVersion(s.kind)
 	err = r.world.Client.Patch(ctx, object, client.RawPatch(patchType, raw), client.FieldOwner(actor))
-	return r.recordWrite(before, object, err)
+	return r.recordWrite(s, before, object, err)
 }
 
 // put reads a child, changes it, and writes the whole object back with an update.
@@ -238,7 +240,7 @@ func (r *run) put(ctx context.Context, s step) error {
 		change.applyTo(live.Object)
 	}
 	before := r.latestVersion(s.kind)
-	return r.recordWrite(before, live, r.world.Client.Update(ctx, live, client.FieldOwner(s.actor)))
+	return r.recordWrite(s, before, live, r.world.Client.Update(ctx, live, client.FieldOwner(s.actor)))
 }
 
 // jsonPatch sends a JSON patch with one operation for each setting. The paths are computed from the live object.

@@ -15,6 +15,8 @@ type generator struct {
 	spec   settings
 	// applied holds the last intent of each manager, keyed by manager and kind.
 	applied map[string]settings
+	// pending are the remaining steps of an act that has several.
+	pending program
 }
 
 // generate returns a program with the given number of acts, and a rest step after every few of them.
@@ -23,6 +25,8 @@ func generate(seed uint64, acts int) program {
 	var p program
 	for range acts {
 		p = append(p, g.act())
+		p = append(p, g.pending...)
+		g.pending = nil
 		if g.IntN(5) < 2 {
 			p = append(p, step{verb: verbRest})
 			if g.IntN(60) == 0 {
@@ -61,6 +65,7 @@ var (
 		{200, (*generator).apply},
 		{60, (*generator).release},
 		{100, (*generator).update},
+		{40, (*generator).keepHalfOfHotfix},
 		{50, (*generator).patchJSON},
 		{30, (*generator).put},
 		{60, (*generator).scale},
@@ -217,6 +222,28 @@ func (g *generator) release() step {
 func (g *generator) update() step {
 	kind := g.kind()
 	return step{verb: verbUpdate, actor: g.pick(person, oneTimeName, "kubectl-edit"), kind: kind, settings: g.randomSettings(childKeys[kind], 1+g.IntN(2), 20)}
+}
+
+// keepHalfOfHotfix patches two neighbouring fields of the spec, and copies one of the values into the spec.
+func (g *generator) keepHalfOfHotfix() step {
+	hotfix := neighbourHotfixes[g.IntN(len(neighbourHotfixes))]
+	steps, err := parseProgram(strings.Join([]string{
+		"edit hotfix=Absorb " + hotfix.spec,
+		"rest",
+		"update " + g.pick(oneTimeName, "kubectl-edit") + " Deployment " + hotfix.patch,
+		"edit " + hotfix.edit,
+		"rest",
+	}, "\n"))
+	if err != nil {
+		panic(err)
+	}
+	for _, s := range steps {
+		if s.verb == verbEdit {
+			g.spec = g.spec.with(s.settings...)
+		}
+	}
+	g.pending = steps[1:]
+	return steps[0]
 }
 
 func (g *generator) patchJSON() step {

@@ -20,6 +20,8 @@ type run struct {
 	spec settings
 	// wrote is the set of resourceVersions that the program's actors, and not the operator, created.
 	wrote map[uint64]bool
+	// sent holds the successful writes of other managers to the children.
+	sent []sentWrite
 	// notes holds one line for each executed step, with its error if it had one.
 	notes []string
 	// rested is the highest resourceVersion at the last rest. judged is the number of the operator's requests checked so far.
@@ -31,6 +33,7 @@ type run struct {
 const (
 	neverForces        = "no write may be forced"
 	keepsOthersFields  = "other managers' fields must not change"
+	keepsSentValues    = "a value that another manager has sent must stay"
 	idleAtRest         = "the operator must be idle at rest"
 	noChildOutlivesApp = "a deleted Application must go, and leave no owned child"
 	ownsDesiredFields  = "the operator must apply exactly the desired fields"

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -40,11 +41,14 @@ func (r *run) judgeWrites(requests []*request) []*failure {
 }
 
 // recent returns the states of an object that the operator may have acted on since the last rest.
-func (r *run) recent(kind string) []version {
+func (r *run) recent(kind string) []version { return r.versionsSince(kind, r.rested) }
+
+// versionsSince returns the state of an object at a resourceVersion, and all later states.
+func (r *run) versionsSince(kind string, since uint64) []version {
 	versions := r.world.history.of(r.namespace, kind)
 	first := 0
 	for i := range versions {
-		if versions[i].number <= r.rested {
+		if versions[i].number <= since {
 			first = i
 		}
 	}
@@ -81,7 +85,7 @@ func (r *run) judgeWrite(kind string, request *request, earlier []*request) *fai
 	case r.isOrphaning(before, after):
 		return judgeOrphaning(before, after)
 	default:
-		return r.judgeChange(kind, before, after)
+		return cmp.Or(r.judgeSentValues(kind, before, after), r.judgeChange(kind, before, after))
 	}
 }
 
@@ -234,12 +238,18 @@ func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fie
 
 // isDefault reports whether a field has a value that the API server defaults. It covers only the fields that programs use.
 func isDefault(path string, live fields) bool {
+	name, value := path[strings.LastIndex(path, ".")+1:], asJSON(live[path])
+	switch name {
+	case "targetPort":
+		return strings.Contains(path, "[port="+value+",")
+	case "serviceAccount":
+		return live[path] == live[path+"Name"]
+	}
 	return slices.Contains([]string{
 		"failureThreshold=3", "periodSeconds=10", "successThreshold=1", "timeoutSeconds=1", `scheme="HTTP"`, "defaultMode=420", "resources={}",
 		`terminationMessagePath="/dev/termination-log"`, `terminationMessagePolicy="File"`, "terminationGracePeriodSeconds=30",
-	}, path[strings.LastIndex(path, ".")+1:]+"="+asJSON(live[path])) ||
-		slices.ContainsFunc([]string{".imagePullPolicy", ".serviceAccount", ".targetPort", ".nodePort"},
-			func(name string) bool { return strings.HasSuffix(path, name) })
+		`imagePullPolicy="IfNotPresent"`, // no image of a program has the tag latest
+	}, name+"="+value)
 }
 
 func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAfter ownership) *failure {

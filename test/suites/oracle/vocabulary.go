@@ -1,7 +1,7 @@
 package oracle
 
 // The keys and values from which programs are generated. A key that is listed several times is chosen more often. All
-// actors share a few values, so that they agree about as often as they conflict.
+// actors share a few values, so that they agree about as often as they conflict. Some values are the API server's defaults.
 var (
 	specKeys = []string{
 		"image", "image", "pull", "command", "args",
@@ -33,7 +33,7 @@ var (
 	}
 	valuesOf = map[string][]string{
 		"image":         {"registry.test/a:1", "registry.test/a:2", "registry.test/b:1"},
-		"pull":          {"Always", "IfNotPresent"},
+		"pull":          {"Always", "IfNotPresent", "Never"},
 		"command":       {"run", "run,fast"},
 		"args":          {"-v", "-v,-q"},
 		"env.A":         {"1", "2", "cm:conf/key", "field:metadata.name", "limit:limits.cpu", ""},
@@ -46,8 +46,8 @@ var (
 		"live":          {"http:/healthz:8080", "http:/live:8080", "tcp:8080", "exec:true"},
 		"ready":         {"http:/ready:8080", "tcp:8080"},
 		"start":         {"tcp:8080", "exec:true"},
-		"live.period":   {"5", "7"},
-		"live.failures": {"4", "6"},
+		"live.period":   {"5", "7", "10"},
+		"live.failures": {"3", "4", "6"},
 		"replicas":      {"0", "2", "3", "5"},
 		"port":          {"8080", "8080", "9090"},
 		"second":        {"metrics:9100", "metrics:9100:7070", "metrics:9101:7070", "stats:9100:7070", "dns:8080:8080:UDP", ":9100"},
@@ -68,7 +68,7 @@ var (
 		"podnote.team":  {"red", "blue"},
 		"strategy":      {"Recreate", "RollingUpdate"},
 		"surge":         {"1", "2"},
-		"grace":         {"0", "10"},
+		"grace":         {"0", "10", "30"},
 		"account":       {"robot", "human"},
 		"sidecar":       {"registry.test/a:1", "registry.test/b:1"},
 		"toleration":    {"gpu", "gpu,spot"},
@@ -83,3 +83,11 @@ var (
 
 // reservedKeys are the settings that a partial object must not change.
 var reservedKeys = []string{"label.owner", "selector"}
+
+// neighbourHotfixes change two neighbouring fields, the second one to the API server's default. Each has the settings of the
+// spec before the hotfix, those of the hotfix, and the edit of the spec that copies only the first field.
+var neighbourHotfixes = []struct{ spec, patch, edit string }{
+	{"live=tcp:8080 live.period=5 deployment.live.failures=6", "live.period=7 live.failures=3", "live.period=7"},
+	{"image=registry.test/a:1 pull=Always", "image=registry.test/b:1 pull=IfNotPresent", "image=registry.test/b:1"},
+	{"deployment.account=robot deployment.grace=10", "account=human grace=30", "deployment.account=human"},
+}
