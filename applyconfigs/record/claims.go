@@ -10,7 +10,7 @@ import (
 )
 
 // Claims returns the entries of the selected managers, reduced to those of the given fields whose desired and live
-// values are equal.
+// values are equal. The intent must include its conflicting fields, or they could pass for defaults.
 //
 // It includes a manager's claims on the server defaults and list keys next to these fields, and on each map or list
 // item in which the manager would own nothing else. Otherwise part of a probe or variable would be left over when it
@@ -32,7 +32,8 @@ func Move(intent *ownership.Intent, live metav1.Object, claims managedfields.Ent
 }
 
 // IsDefault reports whether a live value is an empty map, or a default that the API server gives a pod template or a
-// Service port. A manager that updates an object owns these defaults, although it has not sent them.
+// Service port. A manager that updates an object owns these defaults, although it has not sent them. The default of a
+// pull policy depends on the image, so both Always and IfNotPresent count.
 func IsDefault(path fieldpath.Path, live any) bool { return takeover.IsDefault(path, live) }
 
 // Replace returns the JSON patch that replaces the managedFields of an object. It is valid for the resourceVersion of

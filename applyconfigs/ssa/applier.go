@@ -172,6 +172,9 @@ func (a *Applier) applyIntent(ctx context.Context, intent *ownership.Intent, liv
 	if err != nil {
 		return Result{Object: live}, err
 	}
+	if plan.Blocked && o.Adopt && metav1.GetControllerOfNoCopy(live) == nil {
+		o.OneTimeManagers = nil // a later configuration would remove the fields that a failed adoption has taken
+	}
 	migrated, _, err := a.migrate(ctx, plan.Desired, live, o, plan.Desired.Fields())
 	switch {
 	case err != nil:

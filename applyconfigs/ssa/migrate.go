@@ -50,50 +50,17 @@ func (a *Applier) migrate(
 	}
 
 	// Remove the claims of one-time managers on the values that are desired anyway.
-	entries, dropped, err = a.withoutOneTimeClaims(desired, live, o.OneTimeManagers)
+	taken, dropped, err := takeover.TakeEqual(a.types(), desired, live, func(m managedfields.Manager) bool {
+		return m.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(o.OneTimeManagers, m.Name)
+	})
 	if err != nil || len(dropped) == 0 {
 		return live, nil, err
 	}
-	live, err = a.patchEntries(ctx, desired, live, entries, takeover.SetEntries, o)
+	live, err = a.patchEntries(ctx, desired, live, taken.GetManagedFields(), takeover.SetEntries, o)
 	if err != nil {
 		return live, nil, err
 	}
 	return live, dropped, nil
-}
-
-// withoutOneTimeClaims returns the managedFields after the named managers have lost their claims on desired values, and those claims.
-func (a *Applier) withoutOneTimeClaims(
-	desired *ownership.Intent, live client.Object, names []string,
-) ([]metav1.ManagedFieldsEntry, managedfields.Entries, error) {
-	if len(names) == 0 {
-		return nil, nil, nil
-	}
-	isOneTime := func(m managedfields.Manager) bool {
-		return m.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(names, m.Name)
-	}
-	found := false
-	for _, entry := range live.GetManagedFields() {
-		manager := managedfields.ManagerOf(&entry)
-		if manager == a.manager() && entry.APIVersion != desired.GroupVersionKind().GroupVersion().String() {
-			return nil, nil, nil // an applier has one entry, which only the next apply can convert
-		}
-		found = found || isOneTime(manager)
-	}
-	if !found {
-		return nil, nil, nil
-	}
-	// Plan under Yield, so that the Applier takes no field that it would yield along with a conflicting one. Releasing such a field would
-	// remove its value.
-	plan, err := a.Plan(desired, live, Yield)
-	if err != nil {
-		return nil, nil, err
-	}
-	claims, err := takeover.Claims(plan.Target, live, a.manager(), isOneTime, plan.Target.Fields())
-	if err != nil || len(claims) == 0 {
-		return nil, nil, err
-	}
-	entries, err := takeover.Take(plan.Target, live, claims, a.manager())
-	return entries, claims, err
 }
 
 // patchEntries stores managedFields and returns the response, or live after an error. It patches the main resource even for the entries

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/internal/takeover"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 )
@@ -34,6 +35,8 @@ type Input struct {
 
 	// LegacyManagers are the names in the operator's --legacy-field-managers.
 	LegacyManagers []string
+	// OneTimeManagers are the names in the operator's --one-time-field-managers.
+	OneTimeManagers []string
 	// RetiredScaler is set if the Application still has an autoscaler that its spec no longer asks for.
 	RetiredScaler bool
 	// Replicas is the count of the last known Deployment. If it is nil, [ReportedReplicas] is used.
@@ -100,7 +103,7 @@ func Ignores(app *v1alpha1.Application, row *desired.Child, live metav1.Object) 
 }
 
 // migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
-// and has dropped the claims of a retired autoscaler and of absorbed hotfixes. It returns the object itself if none of that is pending.
+// and has dropped the claims of a retired autoscaler and of one-time managers. It returns the object itself if none of that is pending.
 func (in *Input) migrated() (ownership.Object, error) {
 	live := in.Live
 	isPaused := in.App.Spec.Paused && !in.Resume
@@ -114,15 +117,31 @@ func (in *Input) migrated() (ownership.Object, error) {
 	if folded != nil {
 		live = takeover.WithEntries(live, folded)
 	}
-	if in.RetiredScaler && in.Row.ID == desired.DeploymentID && metav1.IsControlledBy(live, in.App) {
+
+	// Other managers keep their claims until an adoption has succeeded. Otherwise the corrected spec of a failed one could
+	// remove their fields.
+	if !metav1.IsControlledBy(live, in.App) {
+		return live, nil
+	}
+	if in.RetiredScaler && in.Row.ID == desired.DeploymentID {
 		if entries, isClaimed := record.WithoutScalerClaim(in.Intent, live); isClaimed {
 			live = takeover.WithEntries(live, entries)
 		}
 	}
 	if in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
-		return takeover.Absorb(in.Types, in.Intent, live)
+		live, err = takeover.DropShared(in.Intent, live, managedfields.Manager.IsOneTime)
+		if err != nil {
+			return nil, err
+		}
 	}
-	return live, nil
+	live, _, err = takeover.TakeEqual(in.Types, in.Intent, live, in.isOneTime)
+	return live, err
+}
+
+// isOneTime reports whether a manager loses its claims on the values that the spec has.
+func (in *Input) isOneTime(m managedfields.Manager) bool {
+	isAbsorbed := in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb && m.IsOneTime()
+	return isAbsorbed || record.IsOneTime(m, in.OneTimeManagers)
 }
 
 // startReplicas returns the count with which a new Deployment starts if the spec sets none. For an existing one, it is

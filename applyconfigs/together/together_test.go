@@ -109,6 +109,11 @@ func TestCheckDecidesWhichChildWaitsForAnother(t *testing.T) {
 			before: "image: a", after: scaled, waits: texts{autoscaler: needsDeployment},
 			known: changes{deployment: func(c *together.Child) { c.Live.SetOwnerReferences(nil); c.Stuck = true }},
 		},
+		"a Service is not adopted while the Deployment is unreadable": {
+			before: exposed, after: exposed + ", serviceLabels: {team: shop}",
+			known: changes{deployment: unreadable, service: func(c *together.Child) { c.Live.SetOwnerReferences(nil) }},
+			waits: texts{service: "is not adopted until the Application controls Deployment web"},
+		},
 		"an autoscaler does not wait for a blocked update": {before: "image: a", after: scaled, taken: texts{deployment: image}},
 
 		"a Deployment waits for a blocked Service that would miss its pods": {

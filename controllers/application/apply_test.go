@@ -74,6 +74,33 @@ func TestStaleSpecIsNotApplied(t *testing.T) {
 	}
 }
 
+// The current spec may lack a hotfix that the cached one has.
+func TestStaleSpecAbsorbsNoHotfix(t *testing.T) {
+	for name, isStale := range map[string]bool{"a current cache": false, "a stale cache": true} {
+		r, s := appAtRest(t, false)
+		cached := s.cached["Application"].(*v1alpha1.Application)
+		cached.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
+		claimInTemplate(s, "kubectl-set", `{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}`)
+		if isStale {
+			current := cached.DeepCopy()
+			current.Generation++
+			s.stored["Application"] = current
+		}
+		if _, err := reconcileOnce(t, r); err != nil || s.received("patch Deployment") == isStale {
+			t.Errorf("%s: requests %v, %v", name, s.requests, err)
+		}
+	}
+}
+
+// claimInTemplate makes a manager an owner of fields of the cached Deployment's pod template, and returns that Deployment.
+func claimInTemplate(s *server, manager, fields string) *appsv1.Deployment {
+	entry := fixture.OwnedFields(manager, byUpdate, `{"f:spec":{"f:template":`+fields+`}}`)
+	entry.APIVersion = "apps/v1"
+	deployment := s.cached["Deployment"].(*appsv1.Deployment)
+	deployment.ManagedFields = append(deployment.ManagedFields, entry)
+	return deployment
+}
+
 // The cache of children is stale too, so the Application looks new, and the creation of its child is rejected. The next
 // reconcile must not apply the stale spec.
 func TestStaleSpecIsNotAppliedToUncachedChild(t *testing.T) {

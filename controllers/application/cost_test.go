@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -129,4 +130,40 @@ func BenchmarkWrites(b *testing.B) {
 			expectRequests(b, s, c.requests...)
 		})
 	}
+}
+
+// BenchmarkReleaseAfterRolloutRestart compares the hotfix policies when kubectl owns only its restart annotation, so that there is
+// nothing to absorb. A release is one reconcile that applies, and one for each status of its rollout. The policies take turns.
+func BenchmarkReleaseAfterRolloutRestart(b *testing.B) {
+	const annotation, statuses = "kubectl.kubernetes.io/restartedAt", 4
+	releaser := func(policy v1alpha1.HotfixPolicy) func() time.Duration {
+		r, s := appAtRest(b, false)
+		app := s.cached["Application"].(*v1alpha1.Application)
+		app.Spec.HotfixPolicy = policy
+		deployment := claimInTemplate(s, "kubectl-rollout", `{"f:metadata":{"f:annotations":{".":{},"f:`+annotation+`":{}}}}`)
+		deployment.Spec.Template.Annotations = map[string]string{annotation: "2026-01-01T00:00:00Z"}
+		return func() time.Duration {
+			started := time.Now()
+			s.requests = nil
+			app.Generation++
+			app.Spec.Image = fmt.Sprint("registry.example/web:", app.Generation)
+			for range 1 + statuses {
+				if _, err := reconcileOnce(b, r); err != nil {
+					b.Fatal(err)
+				}
+				deployment.Spec.Template.Spec.Containers[0].Image = app.Spec.Image
+				app.Status = s.status
+			}
+			expectRequests(b, s, "apply Deployment", "apply status")
+			return time.Since(started)
+		}
+	}
+
+	underShare, underAbsorb := releaser(v1alpha1.HotfixShare), releaser(v1alpha1.HotfixAbsorb)
+	var share, absorb time.Duration
+	for b.Loop() {
+		share += underShare()
+		absorb += underAbsorb()
+	}
+	b.ReportMetric(absorb.Seconds()/share.Seconds(), "Absorb/Share")
 }

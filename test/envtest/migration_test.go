@@ -134,6 +134,18 @@ func TestOneTimeClaimIsDroppedOnceTheValuesAgree(t *testing.T) {
 	}
 }
 
+func TestBlockedAdoptionTakesNoOneTimeClaim(t *testing.T) {
+	f, o := newFamily(t), ssa.Options{OneTimeManagers: []string{"kubectl-create"}, Adopt: true}
+	live := &corev1.ConfigMap{ObjectMeta: f.meta("a", nil), Data: map[string]string{"key": "1", "note": "kept"}}
+	f.create("kubectl-create", live)
+	f.mustApplySet(setOf(settings("a", "2").WithData(map[string]string{"note": "kept"})), o, "a=Blocked")
+	f.mustApplySet(setOf(settings("a", "1")), o, "a=Configured", "patch a", "apply a")
+	f.read(live)
+	if live.Data["note"] != "kept" {
+		t.Errorf("the data have become %v", live.Data)
+	}
+}
+
 func TestMigrationLeavesAFinalizerThatTheConfigurationLacks(t *testing.T) {
 	const foreign, own = "example.com/foreign", "example.com/own"
 	for _, former := range []string{"old", operator} {

@@ -100,6 +100,7 @@ var contract = map[string]struct{ got, want string }{
 	"ReasonClaimDropped":             {v1alpha1.ReasonClaimDropped, "ClaimDropped"},
 	"ReasonApplyWarning":             {v1alpha1.ReasonApplyWarning, "ApplyWarning"},
 	"ReasonPodsFailing":              {v1alpha1.ReasonPodsFailing, "PodsFailing"},
+	"ReasonFieldsRemoved":            {v1alpha1.ReasonFieldsRemoved, "FieldsRemoved"},
 	"ReasonFieldsRetained":           {v1alpha1.ReasonFieldsRetained, "FieldsRetained"},
 	"ReasonDefinitionOutdated":       {v1alpha1.ReasonDefinitionOutdated, "DefinitionOutdated"},
 	"ReasonVersionDropped":           {v1alpha1.ReasonVersionDropped, "VersionDropped"},

@@ -1,6 +1,7 @@
 package planner_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -102,5 +103,27 @@ func TestLocalMergeProducesSameSpecAsApplyingEachStep(t *testing.T) {
 				t.Error("nothing has changed")
 			}
 		})
+	}
+}
+
+// In a map such as limits, the API server would store a null as a zero.
+func TestOnlyAnEmptiedStructGetsNulls(t *testing.T) {
+	for name, c := range map[string]struct {
+		before, after string
+		hasNull       bool
+	}{
+		"a struct": {before: "securityContext: {runAsUser: 1}", after: "securityContext: {}", hasNull: true},
+		"a map":    {before: "resources: {limits: {cpu: '1'}}", after: "resources: {limits: {}}"},
+	} {
+		const spec = "{template: {spec: {containers: [{name: app, image: a, %s}]}}}"
+		s := newServer(t)
+		s.create(fmt.Sprintf(spec, c.before))
+		planned, err := planner.New(intent(t, fmt.Sprintf(spec, c.after)), s.live(), planner.Options{Types: types, KeepStructs: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if sent := fmt.Sprint(planned.Steps[0].Object().Object); strings.Contains(sent, "<nil>") != c.hasNull {
+			t.Errorf("%s: the first apply is %s", name, sent)
+		}
 	}
 }

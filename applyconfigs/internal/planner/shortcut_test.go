@@ -68,6 +68,16 @@ func TestCommonEditsArePlannedOnTheFastPath(t *testing.T) {
 	}
 }
 
+// Another manager's field in the pod can exclude a new value, which only a merge shows.
+func TestOtherForeignFieldsRuleOutTheFastPath(t *testing.T) {
+	s := newServer(t)
+	s.create(release(1, noCount, ""))
+	s.update("kubectl-patch", "{template: {spec: {hostNetwork: true}}}")
+	if planner.TakeShortcut(intent(t, release(2, noCount, "")), s.live()) != nil {
+		t.Error("a new image takes the shortcut beside another manager's field of the pod")
+	}
+}
+
 // Each history mixes edits of the spec with the writes of an autoscaler and of kubectl. In the spec, the count and the annotations
 // come and go.
 func TestShortcutAgreesWithMerge(t *testing.T) {

@@ -1,8 +1,6 @@
 package takeover
 
 import (
-	"slices"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 
@@ -11,31 +9,39 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Absorb returns the object as it is once kubectl's one-time managers have lost their claims on the values that the
-// intent has, or that an earlier intent had. It returns live itself if there is no such claim.
-func Absorb(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object) (ownership.Object, error) {
-	isOneTime := func(entry metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&entry).IsOneTime() }
-	if !slices.ContainsFunc(live.GetManagedFields(), isOneTime) {
-		return live, nil
-	}
-	live, err := dropShared(intent, live)
-	if err != nil {
-		return nil, err
+// TakeEqual returns the object as it is once the selected managers have lost their claims on the values that the intent
+// has, and those claims. It returns live itself if there are none.
+func TakeEqual(
+	types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool,
+) (ownership.Object, managedfields.Entries, error) {
+	self := intent.Manager()
+	if !canTake(intent, live, selected) || len(candidatesFor(live, self, selected, intent.Fields())) == 0 {
+		return live, nil, nil
 	}
 
-	// Plan under Yield, so that the applier takes no field that it would yield along with a conflicting one.
+	// Plan under Yield, so that the applier takes no field that it would yield along with a conflicting one. Releasing such a
+	// field would remove its value.
 	plan, err := planner.New(intent, live, planner.Options{Types: types, Yield: true})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return take(plan.Target, live)
+	claims, err := Claims(intent, live, self, selected, plan.Target.Fields())
+	if err != nil || len(claims) == 0 {
+		return live, nil, err
+	}
+	entries, err := Take(plan.Target, live, claims, self)
+	return WithEntries(live, entries), claims, err
 }
 
-// dropShared removes the claims on the fields that the applier owns too. An earlier intent had their live values.
-func dropShared(intent *ownership.Intent, live ownership.Object) (ownership.Object, error) {
+// DropShared returns the object as it is once the selected managers have lost their claims on the fields that the applier
+// owns too. An earlier intent had their live values. It returns live itself if there is no such claim.
+func DropShared(intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool) (ownership.Object, error) {
+	if !canTake(intent, live, selected) {
+		return live, nil
+	}
 	self := intent.Manager()
 	owned := managedfields.Recorded(live).Fields(self)
-	candidates := candidatesFor(live, self, managedfields.Manager.IsOneTime, owned)
+	candidates := candidatesFor(live, self, selected, owned)
 	if len(candidates) == 0 {
 		return live, nil
 	}
@@ -43,7 +49,7 @@ func dropShared(intent *ownership.Intent, live ownership.Object) (ownership.Obje
 	if err != nil {
 		return nil, err
 	}
-	claims := reduce(candidates, owned, owned.Has, valueAt)
+	claims := reduce(candidates, intent.Fields().Union(owned), owned.Has, valueAt)
 	if len(claims) == 0 {
 		return live, nil
 	}
@@ -51,14 +57,17 @@ func dropShared(intent *ownership.Intent, live ownership.Object) (ownership.Obje
 	return WithEntries(live, entries), err
 }
 
-// take moves the claims on the intent's values to its manager.
-func take(intent *ownership.Intent, live ownership.Object) (ownership.Object, error) {
-	claims, err := Claims(intent, live, intent.Manager(), managedfields.Manager.IsOneTime, intent.Fields())
-	if err != nil || len(claims) == 0 {
-		return live, err
+// canTake reports whether a selected manager has an entry, and the applier can receive fields. It decodes no field set.
+func canTake(intent *ownership.Intent, live metav1.Object, selected func(managedfields.Manager) bool) bool {
+	found := false
+	for _, entry := range live.GetManagedFields() {
+		manager := managedfields.ManagerOf(&entry)
+		if manager == intent.Manager() && entry.APIVersion != intent.GroupVersionKind().GroupVersion().String() {
+			return false // an applier has one entry, which only the next apply can convert
+		}
+		found = found || selected(manager)
 	}
-	entries, err := Take(intent, live, claims, intent.Manager())
-	return WithEntries(live, entries), err
+	return found
 }
 
 // WithEntries returns a copy of an object with other managedFields.

@@ -14,7 +14,7 @@ import (
 )
 
 // Claims returns the entries of the selected managers, reduced to those of the given fields whose desired and live
-// values are equal.
+// values are equal. The intent must include its conflicting fields, or they could pass for defaults.
 //
 // It includes a manager's claims on the server defaults and list keys next to these fields, and on each map or list
 // item in which the manager would own nothing else. Otherwise part of a probe or variable would be left over when it
@@ -50,45 +50,59 @@ func candidatesFor(live metav1.Object, self managedfields.Manager, selected func
 }
 
 // reduce returns the entries with only the fields that match, and the defaults, keys and parents that go with them. The
-// argument applied has all the fields that the applier sets.
+// argument desired has all the fields that the applier wants to set, including those that conflict.
 func reduce(
-	candidates managedfields.Entries, applied *fieldpath.Set, matches func(fieldpath.Path) bool, valueAt func(fieldpath.Path) (any, bool),
+	candidates managedfields.Entries, desired *fieldpath.Set, matches func(fieldpath.Path) bool, valueAt liveValues,
 ) managedfields.Entries {
 	var claims managedfields.Entries
 	for _, entry := range candidates {
-		matching, kept, released := fieldpath.NewSet(), fieldpath.NewSet(), fieldpath.NewSet()
-		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
-			if matches(path) {
-				matching.Insert(path.Copy())
-			}
-		})
-		entry.Fields.Leaves().Difference(matching).Iterate(func(path fieldpath.Path) {
-			value, _ := valueAt(path)
-			parent := path[:len(path)-1]
-			// The intent may omit a key that has a default, such as the protocol of a port.
-			isKey := ownership.IsKey(path) && managedfields.Holds(matching, parent)
-			// If only a list key matches, a default such as emptyDir was the manager's own choice, so its claim stays.
-			isDefault := !managedfields.Holds(applied, path) && IsDefault(path, value) &&
-				slices.ContainsFunc(managedfields.LeavesWithin(matching, parent), func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
-			if !isKey && !isDefault {
-				kept.Insert(path.Copy())
-			}
-		})
-		entry.Fields.Iterate(func(path fieldpath.Path) {
-			part := path
-			if ownership.IsKey(path) {
-				part = path[:len(path)-1]
-			}
-			if !managedfields.Holds(kept, part) {
-				released.Insert(path.Copy())
-			}
-		})
-		entry.Fields = released
-		if !released.Empty() {
+		entry.Fields = releasedFields(entry.Fields, desired, matches, valueAt)
+		if !entry.Fields.Empty() {
 			claims = append(claims, entry)
 		}
 	}
 	return claims
+}
+
+// releasedFields implements reduce for the fields of one manager.
+func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) bool, valueAt liveValues) *fieldpath.Set {
+	matching := fieldpath.NewSet()
+	for path := range owned.Leaves().All() {
+		if matches(path) {
+			matching.Insert(path.Copy())
+		}
+	}
+
+	// If only a list key matches, a default such as emptyDir was the manager's own choice.
+	isBesideMatch := func(path fieldpath.Path) bool {
+		siblings := managedfields.LeavesWithin(matching, path[:len(path)-1])
+		return !managedfields.Holds(desired, path) && slices.ContainsFunc(siblings, func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
+	}
+	keptWithParents, keptAlone := fieldpath.NewSet(), fieldpath.NewSet()
+	for path := range owned.Leaves().Difference(matching).All() {
+		switch {
+		case ownership.IsKey(path) && managedfields.Holds(matching, path[:len(path)-1]):
+			// The key is released. The intent may omit one that has a default, such as the protocol of a port.
+		case HasDefault(path, valueAt) && isBesideMatch(path):
+			// The default is released, so that it leaves with the fields around it.
+		case mayBeChosenByServer(path) && isBesideMatch(path):
+			keptAlone.Insert(path.Copy()) // the value is protected, but does not keep a port or container that leaves the intent
+		default:
+			keptWithParents.Insert(path.Copy())
+		}
+	}
+
+	released := fieldpath.NewSet()
+	for path := range owned.Difference(keptAlone).All() {
+		part := path
+		if ownership.IsKey(path) {
+			part = path[:len(path)-1]
+		}
+		if !managedfields.Holds(keptWithParents, part) {
+			released.Insert(path.Copy())
+		}
+	}
+	return released
 }
 
 // Move returns the managedFields of an object with the claims dropped, and the given fields added to another manager.

@@ -7,9 +7,12 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/apiwarning"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -20,10 +23,14 @@ import (
 func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 	results := make([]*outcome.Result, len(s.children))
 	for i, c := range s.children {
+		isAdoption := c.live != nil && !metav1.IsControlledBy(c.live, s.app)
 		if !c.decided() {
 			if err := s.despiteStatusWrites(ctx, c, func() error { return s.apply(ctx, c) }); err != nil {
 				c.result.Fail(err)
 			}
+		}
+		if isAdoption && c.result.InSync() {
+			s.migrate(ctx, c) // one-time managers keep their claims until the adoption has succeeded
 		}
 		if err := s.followRollout(ctx, c); err != nil {
 			c.result.Fail(err)
@@ -130,6 +137,7 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 	}
 	var warnings []string
 	result, err := s.Applier.Execute(apiwarning.Collect(ctx, &warnings), c.plan, options)
+	c.recordRemoved(before, result.Object)
 	if err == nil {
 		c.result.Warnings = warnings
 		return s.conclude(c, result)
@@ -143,6 +151,15 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 		c.mem.exists, c.mem.confirmed = true, 0
 	}
 	return err
+}
+
+// recordRemoved adds the values of other managers that have left with a list item to the result of a child.
+func (c *child) recordRemoved(before, after client.Object) {
+	if before == nil || after == nil || c.plan.Difference.Extra.Empty() {
+		return
+	}
+	removed, _ := record.Removed(before, after) // the typed objects of children always convert
+	c.result.Removed = append(c.result.Removed, removed...)
 }
 
 // keepDiagnosis keeps reporting the conflicts that only a rejected request can reveal, while the write budget does not

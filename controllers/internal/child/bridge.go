@@ -50,7 +50,14 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if err != nil || final == nil {
 		return err
 	}
-	interim, err := s.interim(c, final)
+
+	// Leave out the conflicting fields first. The interim state would repeat their live values, and the operator would then
+	// share them as if a spec had set them.
+	yielded, err := s.Applier.Plan(final, c.live, ssa.Yield)
+	if err != nil {
+		return err
+	}
+	interim, err := s.interim(c, yielded.Target)
 	if err != nil {
 		return err
 	}
@@ -64,7 +71,7 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
 	s.suspectIfUnanswered(c, err)
 	s.observe(c, result.Object)
-	if err == nil && interim == final {
+	if err == nil && interim == yielded.Target {
 		c.mem.final = nil
 	}
 	return err

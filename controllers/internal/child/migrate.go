@@ -2,6 +2,7 @@ package child
 
 import (
 	"context"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -10,32 +11,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Migrate moves claims that no manager will release into the operator's Apply entry: the Update entries of an older
-// operator, and the claims of one-time managers on values that equal the spec. Such a claim would keep a field after it
-// leaves the spec, and would conflict with its next change. Each patch changes only managedFields, under an optimistic
-// lock.
+// Migrate ends the claims that no manager will release: those of an older operator, of a retired autoscaler, and of
+// one-time managers on the spec's values. Such a claim would keep a field after it leaves the spec, and would conflict with
+// its next change. together.Plan decides them all, and one patch of managedFields stores the result, under an optimistic lock.
 func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
-		if s.awaitsDeployment(c) {
-			continue
+		if !c.decided() && !s.awaitsDeployment(c) {
+			s.migrate(ctx, c)
 		}
-		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim, s.absorbHotfixes} {
-			if c.decided() || c.live == nil || !c.Wanted(s.app) || s.app.Spec.Paused {
-				continue
-			}
-			if err := s.despiteStatusWrites(ctx, c, func() error { return migrate(ctx, c) }); err != nil {
-				c.result.Fail(err)
-			}
-		}
+	}
+}
+
+func (s *Set) migrate(ctx context.Context, c *child) {
+	if c.live == nil || !c.Wanted(s.app) || s.app.Spec.Paused {
+		return
+	}
+	if err := s.despiteStatusWrites(ctx, c, func() error { return s.storePlannedOwners(ctx, c) }); err != nil {
+		c.result.Fail(err)
 	}
 }
 
@@ -57,60 +56,85 @@ func (s *Set) awaitsDeployment(c *child) bool {
 	return err != nil || planned.Apply == nil || planned.Apply.Blocked
 }
 
-func (s *Set) foldLegacy(ctx context.Context, c *child) error {
-	managers := record.Former(c.live, s.LegacyManagers)
-	if managers.Len() == 0 || !adoption.Of(c.live, s.app).MayTouch() {
+// storePlannedOwners gives a child the managedFields that its plan assumes.
+func (s *Set) storePlannedOwners(ctx context.Context, c *child) error {
+	legacy := record.Former(c.live, s.LegacyManagers)
+	if legacy.Len() == 0 && !slices.ContainsFunc(s.children, s.isRetiredScaler) && !s.hasOneTimeClaim(c) {
 		return nil
 	}
 	intents, err := s.want.intents()
 	if err != nil { // no part of an invalid spec takes effect
 		return err
 	}
+	planned, err := s.planFor(c, intents[c.ID], c.live)
+	if err != nil || planned.Apply == nil || planned.Apply.Live == c.live {
+		return err
+	}
 	c.result.Intent = intents[c.ID]
-	migrated, _, err := s.Applier.Migrate(ctx, c.result.Intent, c.live, ssa.Options{
-		FormerManagers: sets.List(managers),
-		BeforeWrite:    func(context.Context) error { return s.admit(pace.Required, c) },
-	})
+
+	// With a stale Application, the operator could drop the claim on a hotfix that the current spec does not contain.
+	dropped := s.lostOneTimeClaims(c.live, planned.Apply.Live, legacy)
+	if len(dropped) > 0 {
+		if err := s.checkCurrent(ctx, s.APIReader); err != nil {
+			return err
+		}
+	}
+	patch, err := record.Replace(c.live, planned.Apply.Live.GetManagedFields())
 	if err != nil {
 		return err
 	}
-	s.observe(c, migrated)
-	s.Metrics.Deprecated.Migrations.WithLabelValues(c.Kind.Kind).Inc()
-	log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind, outcome.KeyOutcome, outcome.Migrated,
-		outcome.KeyManagers, sets.List(managers))
+	patched, err := s.patchOwnership(ctx, c, patch)
+	if err != nil {
+		return err
+	}
+
+	s.observe(c, patched)
+	c.result.Dropped = dropped
+	if legacy.Len() > 0 {
+		s.Metrics.Deprecated.Migrations.WithLabelValues(c.Kind.Kind).Inc()
+		log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind,
+			outcome.KeyOutcome, outcome.Migrated, outcome.KeyManagers, sets.List(legacy))
+	}
 	return nil
 }
 
-func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
-	var managers []string
-	for _, entry := range c.live.GetManagedFields() {
-		if record.IsOneTime(managedfields.ManagerOf(&entry), s.OneTimeManagers) {
-			managers = append(managers, entry.Manager)
-		}
-	}
-	if len(managers) == 0 || !adoption.Of(c.live, s.app).MayTouch() {
-		return nil
+func (s *Set) isOneTime(m managedfields.Manager) bool {
+	isAbsorbed := s.app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb && m.IsOneTime()
+	return isAbsorbed || record.IsOneTime(m, s.OneTimeManagers)
+}
+
+// hasOneTimeClaim reports whether a one-time manager owns a field that the spec sets or the operator owns. The annotation of
+// kubectl rollout restart stays for good, and must not cost a plan in each reconcile.
+func (s *Set) hasOneTimeClaim(c *child) bool {
+	isOneTime := func(entry metav1.ManagedFieldsEntry) bool { return s.isOneTime(managedfields.ManagerOf(&entry)) }
+	if !slices.ContainsFunc(c.live.GetManagedFields(), isOneTime) {
+		return false
 	}
 	intents, err := s.want.intents()
 	if err != nil {
-		return err
+		return false // Plan reports the invalid spec
 	}
-	c.result.Intent = intents[c.ID]
-	patched, claims, err := s.Applier.Migrate(ctx, c.result.Intent, c.live, ssa.Options{
-		OneTimeManagers: managers,
-		BeforeWrite: func(ctx context.Context) error {
-			// With a stale Application, the operator could drop the claim on a manual fix that the current spec does not contain.
-			if err := s.checkCurrent(ctx, s.APIReader); err != nil {
-				return err
-			}
-			return s.admit(pace.Required, c)
-		},
+	managed := managedfields.Recorded(c.live)
+	relevant := managed.Fields(record.Operator).Union(intents[c.ID].Fields())
+	return slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
+		return s.isOneTime(entry.Manager) && !entry.Fields.Leaves().Intersection(relevant).Empty()
 	})
-	if len(claims) > 0 {
-		s.observe(c, patched)
-		c.result.Dropped = claims
+}
+
+// lostOneTimeClaims returns the claims of one-time managers that only the first version of an object has.
+func (s *Set) lostOneTimeClaims(before, after metav1.Object, legacy sets.Set[string]) (lost managedfields.Entries) {
+	remaining := managedfields.Recorded(after)
+	for _, entry := range managedfields.Recorded(before) {
+		isFolded := legacy.Has(entry.Name) && entry.Subresource == ""
+		if isFolded || !s.isOneTime(entry.Manager) {
+			continue
+		}
+		entry.Fields = entry.Fields.Difference(remaining.Fields(entry.Manager))
+		if !entry.Fields.Empty() {
+			lost = append(lost, entry)
+		}
 	}
-	return err
+	return lost
 }
 
 // patchOwnership sends a JSON patch that changes the ownership of a child, and returns the response.

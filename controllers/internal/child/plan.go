@@ -106,7 +106,8 @@ func (c *child) setPlan(plan *ssa.Plan) {
 func (s *Set) planFor(c *child, intent *ownership.Intent, live client.Object) (*together.Planned, error) {
 	return together.Plan(together.Input{
 		App: s.app, Row: c.Child, Types: s.Applier.Types, Intent: intent, Live: live,
-		LegacyManagers: s.LegacyManagers, RetiredScaler: slices.ContainsFunc(s.children, s.isRetiredScaler), Replicas: s.mem.replicas,
+		LegacyManagers: s.LegacyManagers, OneTimeManagers: s.OneTimeManagers,
+		RetiredScaler: slices.ContainsFunc(s.children, s.isRetiredScaler), Replicas: s.mem.replicas,
 	})
 }
 

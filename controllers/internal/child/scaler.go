@@ -2,11 +2,9 @@ package child
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -21,30 +19,6 @@ const lateScale = 2 * time.Second
 
 func (s *Set) isRetiredScaler(c *child) bool {
 	return c.Scaler != nil && c.result.Live != nil && !c.Wanted(s.app)
-}
-
-// dropScalerClaim removes from the Deployment the claim of an autoscaler that the spec no longer asks for.
-func (s *Set) dropScalerClaim(ctx context.Context, c *child) error {
-	if c.ID != desired.DeploymentID || c.result.Live == nil || !slices.ContainsFunc(s.children, s.isRetiredScaler) {
-		return nil
-	}
-	intents, err := s.want.intents()
-	if err != nil {
-		return err
-	}
-	entries, isClaimed := record.WithoutScalerClaim(intents[c.ID], c.live)
-	if !isClaimed {
-		return nil
-	}
-	patch, err := record.Replace(c.live, entries)
-	if err != nil {
-		return err
-	}
-	patched, err := s.patchOwnership(ctx, c, patch)
-	if err == nil {
-		s.observe(c, patched)
-	}
-	return err
 }
 
 // retire pins an autoscaler that is about to be pruned to the replica count of the spec. It reports whether the

@@ -39,6 +39,8 @@ type Result struct {
 	Restored []string
 	// Dropped are the claims of one-time managers that the operator has taken over.
 	Dropped managedfields.Entries
+	// Removed are the fields of other managers that have left the object with their list item.
+	Removed managedfields.Entries
 	// Warnings are those of the API server about the applies that have succeeded.
 	Warnings []string
 	// Bridged is set if a Service has an interim target or selector, to keep reaching the old pods during a rollout.

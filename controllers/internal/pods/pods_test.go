@@ -312,17 +312,20 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 		steps   []step
 		isOld   bool
 		crashed bool
+		// hasNoCrashCause is set if no finding so far could explain a later crash.
+		hasNoCrashCause bool
 	}{
-		"pods that stay ready":         {steps: []step{{0, "rr", 0}, {500, "rr", 0}}},
-		"a scale-down":                 {steps: []step{{0, "rrr", 0}, {1, "rr", 0}, {2, "r", 0}, {60, "r", 0}}},
-		"one short drop":               {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {60, "r", 0}}},
-		"a second drop":                {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 1}}, crashed: true},
-		"a second drop, much later":    {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 0}}, isOld: true},
-		"unready for 30 seconds":       {steps: []step{{0, "r", 0}, {10, "u", 0}, {25, "u", 1}, {39, "u", 1}, {40, "u", 2}}, crashed: true},
-		"one flapping pod of two":      {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ur", 1}, {4, "rr", 1}, {5, "ur", 1}, {6, "rr", 1}, {18, "rr", 2}}},
-		"restarts during the back-off": {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ru", 1}, {4, "rr", 1}, {5, "ur", 1}, {18, "kr", 2}}, crashed: true},
-		"a node that is lost twice":    {steps: []step{{0, "r", 0}, {1, "l", 0}, {2, "r", 0}, {3, "l", 1}, {100, "l", 2}}},
-		"slow replacements":            {steps: []step{{0, "r", 0}, {1, "n", 0}, {2, "r", 0}, {3, "n", 1}, {100, "n", 2}}},
+		"pods that stay ready":          {steps: []step{{0, "rr", 0}, {500, "rr", 0}}},
+		"a scale-down":                  {steps: []step{{0, "rrr", 0}, {1, "rr", 0}, {2, "r", 0}, {60, "r", 0}}},
+		"one short drop":                {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {60, "r", 0}}},
+		"a second drop":                 {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 1}}, crashed: true},
+		"a second drop, much later":     {steps: []step{{0, "r", 0}, {10, "u", 0}, {20, "r", 0}, {30, "u", 0}}, isOld: true},
+		"unready for 30 seconds":        {steps: []step{{0, "r", 0}, {10, "u", 0}, {25, "u", 1}, {39, "u", 1}, {40, "u", 2}}, crashed: true},
+		"one flapping pod of two":       {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ur", 1}, {4, "rr", 1}, {5, "ur", 1}, {6, "rr", 1}, {18, "rr", 2}}},
+		"restarts during the back-off":  {steps: []step{{0, "rr", 0}, {1, "ur", 0}, {2, "rr", 0}, {3, "ru", 1}, {4, "rr", 1}, {5, "ur", 1}, {18, "kr", 2}}, crashed: true},
+		"a node that is lost twice":     {steps: []step{{0, "r", 0}, {1, "l", 0}, {2, "r", 0}, {3, "l", 1}, {100, "l", 2}}},
+		"slow replacements":             {steps: []step{{0, "r", 0}, {1, "n", 0}, {2, "r", 0}, {3, "n", 1}, {100, "n", 2}}},
+		"a slow start after a scale-up": {steps: []step{{0, "rn", 0}, {15, "rn", 1}, {20, "rr", 1}}, hasNoCrashCause: true},
 		"pods that flap in turn": {crashed: true, steps: []step{
 			{0, "rrr", 0}, {1, "urr", 0}, {2, "rrr", 0}, {3, "rur", 1}, {4, "rrr", 1}, {5, "rru", 1}, {6, "rrr", 1}, {18, "rrr", 2}, {20, "urr", 2},
 		}},
@@ -366,6 +369,9 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 				if len(api.selectors) > before && !wasDue && !changed.Equal(now) {
 					t.Errorf("after %d seconds: nothing would have caused the reconcile that lists the pods", s.second)
 				}
+			}
+			if c.hasNoCrashCause && mem.CrashCause() != "" {
+				t.Errorf("a later crash would be explained by %q", mem.CrashCause())
 			}
 		})
 	}

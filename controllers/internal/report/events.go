@@ -146,6 +146,10 @@ func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, mem *Memory, child
 			r.announceRestored(app, child)
 		}
 		r.announceRetained(app, child)
+		if fields, note := status.Removed(child); len(fields) > 0 {
+			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning,
+				v1alpha1.ReasonFieldsRemoved, actionReconcile, "%s", printable.Line(note, maxNote))
+		}
 		if fields, note := status.Dropped(child); len(fields) > 0 {
 			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeNormal,
 				v1alpha1.ReasonClaimDropped, actionReconcile, "%s", printable.Line(note, maxNote))

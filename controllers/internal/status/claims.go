@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -128,15 +127,12 @@ func Dropped(result *outcome.Result) (fields []string, message string) {
 	if len(result.Dropped) == 0 {
 		return nil, ""
 	}
-	owners := map[string][]string{}
+	owners := ownersByField(result.Dropped)
 	verb := "has"
 	for _, entry := range result.Dropped {
 		if !entry.Fields.Leaves().Intersection(result.Difference.Changed.Union(result.Difference.Extra)).Empty() {
 			verb = "had"
 		}
-		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
-			owners[displayPath(path.String())] = append(owners[displayPath(path.String())], fmt.Sprintf("%q", entry.Name))
-		})
 	}
 	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec %s the live values of these fields of %s, so the operator dropped the claims of "+
 		"their one-time field managers: %s", verb, result.Describe(), listOwned(owners))

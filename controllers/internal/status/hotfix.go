@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -51,7 +53,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		steps = append(steps, "give the spec and the "+result.Kind+" the same value")
 	}
 	if app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb {
-		if areShared(result) {
+		if areShared(result) && metav1.IsControlledBy(result.Live, app) {
 			steps = nil
 		}
 		steps = append(steps, setAbsorb)

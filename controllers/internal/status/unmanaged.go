@@ -84,6 +84,28 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 		"They stay until they are removed from the %s", result.Describe(), listOwned(owners), result.Kind)
 }
 
+// Removed returns the fields of other managers that an apply has removed, and a message that names them.
+func Removed(result *outcome.Result) (fields []string, message string) {
+	if len(result.Removed) == 0 {
+		return nil, ""
+	}
+	owners := ownersByField(result.Removed)
+	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("%s has lost values of other managers, because their list item has left the spec. "+
+		"If they are still needed, put them into the spec. Removed: %s", result.Describe(), listOwned(owners))
+}
+
+// ownersByField returns the quoted names of the managers for each field of some entries.
+func ownersByField(entries managedfields.Entries) map[string][]string {
+	owners := map[string][]string{}
+	for _, entry := range entries {
+		for path := range entry.Fields.Leaves().All() {
+			field := displayPath(path.String())
+			owners[field] = append(owners[field], fmt.Sprintf("%q", entry.Name))
+		}
+	}
+	return owners
+}
+
 // unownedObstacles names the live fields without an owner that make the apply invalid. The operator does not remove
 // them, because the spec does not mention them.
 func unownedObstacles(result *outcome.Result) string {

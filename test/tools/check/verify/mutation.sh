@@ -14,7 +14,7 @@ cd "$copy"
 export GOFLAGS="${GOFLAGS:-} -short -vet=off -count=1 -ldflags=-s"
 
 echo "mutation: seed $seed"
-find applyconfigs/*/*.go applyconfigs/internal/planner controllers -name '*.go' ! -name '*_test.go' ! -name 'zz_generated*' ! -name doc.go ! -path 'applyconfigs/internal/internal.go' | while read -r file; do
+find applyconfigs/*/*.go applyconfigs/internal/planner applyconfigs/internal/takeover controllers -name '*.go' ! -name '*_test.go' ! -name 'zz_generated*' ! -name doc.go ! -path 'applyconfigs/internal/internal.go' | while read -r file; do
 	echo "$(echo "$seed $file" | cksum | cut -d ' ' -f 1) $file"
 done | sort -n | head -n "$files" | while read -r _ file; do
 	folder=${file%/*}

@@ -48,7 +48,7 @@ one line each and asks once; after an interruption, run it again.`,
   # Unblock the next release of every Application in the namespace; no value changes
   kubectl application take --all-applications --shared
 
-  # Take all fields of a manager that created the objects and no longer writes them
+  # Take the spec's fields from a manager that created the objects and no longer writes them
   kubectl application take web --all --manager=kubectl-client-side-apply
 
   # Remove a variable that "kubectl rollout undo" has brought back
@@ -56,7 +56,8 @@ one line each and asks once; after an interruption, run it again.`,
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
-	o.selected.AddConflicts(cmd, "Take all conflicting fields. With --manager, also take that manager's other fields.")
+	o.selected.AddConflicts(cmd, "Take all conflicting fields. With --manager, also take that manager's other fields, "+
+		"except for the values that it has added to the pods or to a Service's ports.")
 	flags := cmd.Flags()
 	flags.BoolVar(&o.shared, "shared", false,
 		"The fields that already have the spec's value, so that their next change causes no conflict. No value changes.")

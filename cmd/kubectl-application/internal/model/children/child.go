@@ -2,6 +2,7 @@ package children
 
 import (
 	"cmp"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -137,10 +138,20 @@ func (c *Child) After(edited *unstructured.Unstructured) (*Child, error) {
 		return nil, err
 	}
 	after, err := New(app, c.Object, c.Live)
-	if err == nil {
-		after.DryRunApply = c.DryRunApply
+	if err != nil {
+		return nil, err
 	}
-	return after, err
+	after.DryRunApply = c.DryRunApply
+
+	// The status is about the spec before the edit. A conflict ends if its field leaves the spec.
+	app.Status.Conflicts = slices.DeleteFunc(slices.Clone(c.App.Status.Conflicts), func(reported v1alpha1.FieldConflict) bool {
+		if c.Intent == nil || after.Intent == nil || reported.Kind != c.Intent.Kind() {
+			return false
+		}
+		path, err := appobject.ParsePath(c.Object, reported.Field)
+		return err == nil && c.IsDesired(path) && !after.IsDesired(path)
+	})
+	return after, nil
 }
 
 // LiveAt returns the live value at a path, or nil. The path may also lead to a whole map or list. If several list items

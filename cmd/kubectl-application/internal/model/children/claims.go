@@ -1,8 +1,11 @@
 package children
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -11,6 +14,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // IsManaged reports whether the child exists, the spec asks for it, and the operator may apply to it.
@@ -49,7 +54,7 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) })
-		if root < 0 || c.IsDesired(path) || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path)) || desired.Rewriter(path) != "" {
+		if root < 0 || c.IsDesired(path) || c.hasDefault(path) || desired.Rewriter(path) != "" {
 			return
 		}
 		n := len(leftoverRoots[root]) + 1
@@ -65,6 +70,35 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	})
 	found.Iterate(func(path fieldpath.Path) { parts = append(parts, path.Copy()) })
 	return parts
+}
+
+// hasDefault reports whether the API server would give a field its live value if no manager set it.
+func (c *Child) hasDefault(path fieldpath.Path) bool {
+	live := ownership.ValueAt(c.Live.Object, path)
+	if ptr.Deref(path[len(path)-1].FieldName, "") != "imagePullPolicy" {
+		return record.IsDefault(path, live)
+	}
+	image, _ := ownership.ValueAt(c.Live.Object, append(path[:len(path)-1].Copy(), fieldpath.FieldNameElement("image"))).(string)
+	return live == string(defaults.PullPolicy(image))
+}
+
+// RemovalWarning names the values of other managers that the child would lose on its way from one state to another. It
+// returns "" if there are none.
+func (c *Child) RemovalWarning(before, after ownership.Object) (string, error) {
+	removed, err := record.Removed(before, after)
+	if err != nil || len(removed) == 0 {
+		return "", err
+	}
+	var lists []string
+	for _, entry := range removed {
+		var fields []string
+		for path := range entry.Fields.All() {
+			fields = append(fields, words.Path(path))
+		}
+		lists = append(lists, fmt.Sprintf("%s of %q", strings.Join(fields, " and "), entry.Name))
+	}
+	return fmt.Sprintf("%s would lose values of other managers, because their list item leaves the spec: %s",
+		c.Reference(), strings.Join(lists, "; ")), nil
 }
 
 var leftoverRoots = []fieldpath.Path{

@@ -33,6 +33,9 @@ type Change struct {
 	Verb   Verb
 	Child  *children.Child
 	Fields []FieldChange
+	// Leftovers are the parts of the pod template or of a Service's ports that "take --all --manager" leaves with that
+	// manager, because the spec lacks them and they are no defaults.
+	Leftovers []fieldpath.Path
 	// ManagedFields are the entries after the patch, and Kept is the edit of the spec. At most one of them is set.
 	ManagedFields []metav1.ManagedFieldsEntry
 	Kept          *spec.Kept

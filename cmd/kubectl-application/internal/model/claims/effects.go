@@ -3,8 +3,6 @@ package claims
 import (
 	"slices"
 
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
-
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
@@ -73,18 +71,4 @@ func (p *Plan) Remaining(change *Change) (conflicting []ownership.FieldConflict,
 		return nil, false
 	}
 	return ownership.GroupByField(plan.Conflicts), plan.Blocked
-}
-
-// Leftovers returns the parts that a kubectl command had added, and that the take command leaves without an owner.
-func (c *Change) Leftovers() []fieldpath.Path {
-	if c.Verb != VerbTake || c.move != nil || !c.Child.IsManaged() {
-		return nil
-	}
-	dropped := fieldpath.NewSet()
-	for i := range c.Fields {
-		if field := &c.Fields[i]; field.OutsideSpec && slices.ContainsFunc(field.From, managedfields.Manager.IsOneTime) {
-			dropped.Insert(field.Path)
-		}
-	}
-	return c.After.PartsOf(dropped, entriesOf(c.After).AllFields())
 }

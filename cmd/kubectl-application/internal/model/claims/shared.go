@@ -34,7 +34,7 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	claims, err := operatorrecord.Claims(target, child.Live, m.from, m.fields)
+	claims, err := operatorrecord.Claims(child.Intent, child.Live, m.from, m.fields.Intersection(target.Fields()))
 	if err != nil || len(claims) == 0 {
 		return nil, err
 	}

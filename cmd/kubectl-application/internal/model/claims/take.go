@@ -19,8 +19,8 @@ const maxRounds = 10
 
 // Take plans the patch after which the operator's next apply has no conflict on the selected fields. Other managers
 // lose their claims on conflicting fields, and on named fields that they share. If selection.AllClaims is set, the
-// selected manager loses all its claims in the child's spec. The change is empty if there is nothing to take. A request
-// that cannot be met returns a *RefusalError.
+// selected manager loses its other claims in the child's spec too, except for the change's Leftovers. The change is empty
+// if there is nothing to take. A request that cannot be met returns a *RefusalError.
 func Take(child *children.Child, selection *children.Selection) (*Change, error) {
 	rewrite, err := beginRewrite(child)
 	if err != nil {
@@ -42,7 +42,9 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		return nil, err
 	}
 	if selection.AllClaims {
-		t.takeRemaining()
+		if err := t.takeRemaining(); err != nil {
+			return nil, err
+		}
 		if err := t.takeConflicts(selection); err != nil {
 			return nil, err
 		}
@@ -52,7 +54,12 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 			return nil, err
 		}
 	}
-	return finishRewrite(VerbTake, child, rewrite, t.changes)
+	change, err := finishRewrite(VerbTake, child, rewrite, t.changes)
+	if err != nil {
+		return nil, err
+	}
+	change.Leftovers = t.leftovers
+	return change, nil
 }
 
 // taker holds the state of one call of Take.
@@ -63,6 +70,8 @@ type taker struct {
 	manager string
 	changes []FieldChange
 	dropped *fieldpath.Set
+	// leftovers is Change.Leftovers.
+	leftovers []fieldpath.Path
 }
 
 // takeConflicts takes the selected conflicting fields, and the fields that conflict as a result.
@@ -121,13 +130,22 @@ func (t *taker) isSelected(m managedfields.Manager) bool {
 
 // takeRemaining takes the selected manager's other fields in the child's spec. A manager that writes by Update also
 // owns defaults and list keys, which would keep part of a container or probe alive after it has left the Application.
-func (t *taker) takeRemaining() {
+func (t *taker) takeRemaining() error {
 	former := entriesOf(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
 	owned := former.AllFields()
 	owned = owned.Difference(owned.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("spec"))))
+
+	// The manager keeps the values that it has added. Without an owner, they would vanish with the operator's last field beside them.
+	current, err := t.after()
+	if err != nil {
+		return err
+	}
+	untaken := entriesOf(current).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) }).AllFields()
+	t.leftovers = t.child.PartsOf(owned.Leaves().Intersection(untaken), fieldpath.NewSet())
+	owned = owned.RecursiveDifference(fieldpath.NewSet(t.leftovers...))
 	t.rewrite.Drop(owned, t.isSelected)
 
-	noted := fieldpath.NewSet()
+	noted := fieldpath.NewSet(t.leftovers...)
 	for i := range t.changes {
 		noted.Insert(t.changes[i].Path)
 	}
@@ -155,6 +173,7 @@ func (t *taker) takeRemaining() {
 	for _, item := range items { // list items of which the manager owned only the keys
 		note(item)
 	}
+	return nil
 }
 
 // take takes a conflicting field from its selected owners.

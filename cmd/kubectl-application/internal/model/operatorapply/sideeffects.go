@@ -29,7 +29,7 @@ type SideEffects struct {
 	// Moved lists the ports of the Service that would get another number. Retargeted lists those that could not reach the old and
 	// the new pods together.
 	Moved, Retargeted []ChangedPort
-	// Warnings are sentences about references to ports that the pods would lack.
+	// Warnings are sentences about references to ports that the pods would lack, and about lost values of other managers.
 	Warnings []string
 }
 
@@ -62,6 +62,9 @@ func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget, listServices fun
 		if err != nil {
 			return SideEffects{}, err
 		}
+		if err := effects.addRemoved(o); err != nil {
+			return SideEffects{}, err
+		}
 	}
 	effects.Overlap = state.FindOverlap(budgets, deployment, nil)
 	if deployment != nil {
@@ -70,9 +73,22 @@ func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget, listServices fun
 	return effects, err
 }
 
+// addRemoved adds a warning if a child would lose values of other managers.
+func (e *SideEffects) addRemoved(o *Outcome) error {
+	if o.Effect != Changed {
+		return nil
+	}
+	warning, err := o.Child.RemovalWarning(o.planned.Apply.Live, o.After)
+	if warning != "" {
+		e.Warnings = append(e.Warnings, warning)
+	}
+	return err
+}
+
 // addPorts adds the effects of the next Deployment's ports. The outcome for the Service may be nil.
 func (e *SideEffects) addPorts(pods, ports *Outcome, next *appsv1.Deployment, listServices func() children.Services) error {
-	e.Warnings, _ = children.Check(pods.Child.App, pods.After) // the dry run reports the API server's validation errors
+	warnings, _ := children.Check(pods.Child.App, pods.After) // the dry run reports the API server's validation errors
+	e.Warnings = append(e.Warnings, warnings...)
 	before, err := typed[appsv1.Deployment](pods.Before)
 	if err != nil || before == nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -69,6 +70,42 @@ func (p *Plan) DropOneTimeClaims(live *unstructured.Unstructured) (*ownership.Re
 	return rewrite, err
 }
 
+// deploymentAfter returns the Deployment under the edited spec and, if claimsDropped is set, without the claims of the OneTime managers.
+func (p *Plan) deploymentAfter(claimsDropped bool) (*children.Child, error) {
+	if !claimsDropped || len(p.OneTime) == 0 {
+		return p.after, nil
+	}
+	rewrite, err := p.DropOneTimeClaims(p.after.Live)
+	if err != nil {
+		return nil, err
+	}
+	entries, err := rewrite.Entries()
+	return p.after.WithManagedFields(entries), err
+}
+
+// warnOfRemovedValues warns about the values of other managers that a child loses under the edited spec.
+func (p *Plan) warnOfRemovedValues(after *children.Child) error {
+	apply, err := after.Plan()
+	if err != nil || apply.Live == nil || slices.ContainsFunc(apply.Conflicts, after.CannotYield) {
+		return err // without any possible apply, the result is unknown
+	}
+	next, err := after.Merged()
+	if err != nil {
+		return err
+	}
+	warning, err := after.RemovalWarning(apply.Live, next)
+	if warning == "" {
+		return err
+	}
+	p.warn("%s", warning)
+
+	// A removed field is no longer a difference from the revision.
+	p.Differences = slices.DeleteFunc(p.Differences, func(d Difference) bool {
+		return d.After == nil && after.LiveAt(d.Path) != nil && ownership.ValueAt(next.Object, d.Path) == nil
+	})
+	return nil
+}
+
 // Conflict is a field of the Deployment that keeps the revision from rolling out completely.
 type Conflict struct {
 	ownership.FieldConflict
@@ -80,17 +117,9 @@ type Conflict struct {
 // Conflicts returns the conflicts that keep the revision from rolling out. If claimsDropped is set, it assumes that the
 // claims of the OneTime managers have been dropped.
 func (p *Plan) Conflicts(claimsDropped bool) ([]Conflict, error) {
-	after := p.after
-	if claimsDropped && len(p.OneTime) > 0 {
-		rewrite, err := p.DropOneTimeClaims(after.Live)
-		if err != nil {
-			return nil, err
-		}
-		entries, err := rewrite.Entries()
-		if err != nil {
-			return nil, err
-		}
-		after = after.WithManagedFields(entries)
+	after, err := p.deploymentAfter(claimsDropped)
+	if err != nil {
+		return nil, err
 	}
 	apply, err := after.Plan()
 	if err != nil {

@@ -69,6 +69,13 @@ func (p *Plan) compute(readSchema schemaReader) error {
 	if err := p.findMisplacedItems(); err != nil {
 		return err
 	}
+	deployment, err := p.deploymentAfter(true)
+	if err != nil {
+		return err
+	}
+	if err := p.warnOfRemovedValues(deployment); err != nil {
+		return err
+	}
 	return p.checkService()
 }
 

@@ -36,6 +36,9 @@ func (p *Plan) checkService() error {
 	if err != nil {
 		return err
 	}
+	if err := p.warnOfRemovedValues(child); err != nil {
+		return err
+	}
 	next, err := child.Merged()
 	if err != nil {
 		return err

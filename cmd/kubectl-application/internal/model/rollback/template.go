@@ -91,9 +91,7 @@ func withoutDefaults(path fieldpath.Path, content any) any {
 	return content
 }
 
-// isDefault reports whether the API server would store the same pod template without a field. record.IsDefault knows
-// fields only by name, so this function adds their places: restartPolicy Always is the default of a pod, but makes an
-// init container a sidecar.
+// isDefault reports whether the API server would store the same pod template without a field.
 func isDefault(path fieldpath.Path, content any) bool {
 	name, parent := nameOf(path), path[:len(path)-1]
 	if in := typeAt(parent).Map; in == nil || len(in.Fields) == 0 {
@@ -112,13 +110,8 @@ func isDefault(path fieldpath.Path, content any) bool {
 	if content == "" {
 		return slices.Contains([]string{"env.value", "grpc.service", "hostPath.type"}, nameOf(parent)+"."+name)
 	}
-	switch name {
-	case "imagePullPolicy", "serviceAccount": // see defaultPullPolicy and templateOf
+	if name == "imagePullPolicy" || name == "serviceAccount" { // see defaultPullPolicy and templateOf
 		return false
-	case "path":
-		return nameOf(parent) == "httpGet" && record.IsDefault(path, content)
-	case "restartPolicy", "terminationGracePeriodSeconds":
-		return parent.Equals(podPath) && record.IsDefault(path, content)
 	}
 	return record.IsDefault(path, content)
 }

@@ -30,10 +30,6 @@ func isDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 	}
 	siblings, _ := ownership.ValueAt(live.Object, path[:len(path)-1]).(map[string]any)
 	switch name {
-	case "nodePort": // an allocated port has no owner
-		return false
-	case "targetPort":
-		return equal(current, siblings["port"])
 	case "imagePullPolicy":
 		image, _ := siblings["image"].(string)
 		return current == string(defaults.PullPolicy(image))

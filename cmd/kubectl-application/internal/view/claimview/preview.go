@@ -50,6 +50,7 @@ func (p Printer) PreviewChange(plan *claims.Plan, change *claims.Change) {
 		fmt.Fprintf(&b, "and %d more fields of %s\n", more, change.Child.Reference())
 	}
 	previewBeside(&b, change, beside)
+	previewLeftovers(&b, change)
 	if change.Kept != nil {
 		p.previewKept(&b, change)
 	}
@@ -128,6 +129,20 @@ func previewBeside(b *strings.Builder, change *claims.Change, fields []claims.Fi
 		fmt.Fprintf(b, "  %s\n", words.Path(fields[i].Path))
 	}
 	if more := len(fields) - maxShown; more > 0 {
+		fmt.Fprintf(b, "  and %d more\n", more)
+	}
+}
+
+// previewLeftovers lists the fields that stay with a former manager.
+func previewLeftovers(b *strings.Builder, change *claims.Change) {
+	if len(change.Leftovers) == 0 {
+		return
+	}
+	fmt.Fprintf(b, "These fields of %s are not in the spec, and keep their owner and their values:\n", change.Child.Reference())
+	for _, path := range change.Leftovers[:min(len(change.Leftovers), maxShown)] {
+		fmt.Fprintf(b, "  %s\n", words.Path(path))
+	}
+	if more := len(change.Leftovers) - maxShown; more > 0 {
 		fmt.Fprintf(b, "  and %d more\n", more)
 	}
 }
