@@ -61,6 +61,26 @@ func TestUsageErrorsSetTheExitCode(t *testing.T) {
 	}
 }
 
+func TestIncompleteCommandPrintsAnExampleThatIsComplete(t *testing.T) {
+	kubeconfig := filepath.Join(t.TempDir(), "missing")
+	for command, wantCode := range map[string]int{
+		"keep": 1, "take": 1, "give": 1, "resolve": 1, "keep cart": 1, "take cart": 1, "give cart": 1, "take --selector=app=cart": 1,
+		"rollback": 1, "export": 1, "import": 1, "adopt": 1, "owners": 1, "transfer": 1, "diff": 2, "wait": 2,
+	} {
+		_, errOut, code := runPlugin(t, strings.Fields("kubectl-application "+command+" -n shop --kubeconfig="+kubeconfig)...)
+		_, example, _ := strings.Cut(errOut, "\n  kubectl application ")
+		if code != wantCode || !strings.HasPrefix(example, command) || !strings.Contains(example, "--namespace=shop") {
+			t.Errorf("%s: %q, code %d", command, errOut, code)
+		}
+
+		// The example gets as far as reading the kubeconfig.
+		_, errOut, _ = runPlugin(t, strings.Fields("kubectl-application "+example)...)
+		if !strings.Contains(errOut, "stat "+kubeconfig) {
+			t.Errorf("%s: %s", example, errOut)
+		}
+	}
+}
+
 // TestKubeconfigMayUseTheOIDCAuthProvider covers clusters with single sign-on, whose kubeconfigs often name an
 // auth-provider instead of an exec plugin.
 func TestKubeconfigMayUseTheOIDCAuthProvider(t *testing.T) {

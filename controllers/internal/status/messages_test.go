@@ -105,7 +105,8 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 	const (
 		sameValue = "Give the spec and the Deployment the same value"
-		plugin    = "; or run kubectl application keep or take"
+		plugin    = "; or run kubectl application resolve web --namespace=shop"
+		toGit     = " to Git, and do not edit the Application"
 	)
 	variable := ownership.Conflict{
 		Field: `.spec.template.spec.containers[name="app"].env[name="LOG_LEVEL"].value`, Manager: "kubectl-edit", Operation: byUpdate,
@@ -115,15 +116,39 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		policy   v1alpha1.HotfixPolicy
 		conflict ownership.Conflict
 		isShared bool
-		want     string
+		// label and annotation are keys that the Application has.
+		label, annotation string
+		want              string
 	}{
 		{name: "a count", conflict: replicasConflict, want: sameValue + ", and set spec.hotfixPolicy to Absorb"},
 		{name: "a variable", conflict: variable, want: sameValue + ", and set spec.hotfixPolicy to Absorb"},
 		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: sameValue},
-		{name: "a shared field", conflict: replicasConflict, isShared: true, want: "Set spec.hotfixPolicy to Absorb"},
+		{
+			name: "a shared field", conflict: replicasConflict, isShared: true,
+			want: "Set spec.hotfixPolicy to Absorb, which replaces the live value with the spec's",
+		},
+		{
+			name: "a field that k9s shares", conflict: ownership.Conflict{Field: ".spec.replicas", Manager: "k9s", Operation: byUpdate},
+			isShared: true, want: sameValue + ", and set spec.hotfixPolicy to Absorb",
+		},
+		{
+			name: "Argo CD", annotation: "argocd.argoproj.io/tracking-id", policy: v1alpha1.HotfixAbsorb, conflict: variable,
+			want: "Commit the live value" + toGit,
+		},
+		{
+			name: "a Kustomization of Flux", label: "kustomize.toolkit.fluxcd.io/name", conflict: variable,
+			want: "Commit the live value and hotfixPolicy: Absorb" + toGit,
+		},
+		{
+			name: "a HelmRelease of Flux, which has reset the spec", label: "helm.toolkit.fluxcd.io/name", conflict: replicasConflict,
+			isShared: true, want: "Commit the live value and hotfixPolicy: Absorb" + toGit,
+		},
+		{name: "Helm alone", annotation: "meta.helm.sh/release-name", policy: v1alpha1.HotfixAbsorb, conflict: variable, want: sameValue},
 	} {
 		app := fixture.App()
 		app.Spec.HotfixPolicy = c.policy
+		app.Labels = map[string]string{c.label: "shop"}
+		app.Annotations = map[string]string{c.annotation: "shop"}
 		child := resultWithConflicts(t, app, "Deployment", c.conflict)
 		child.Live = fixture.Deployment()
 		if c.isShared {
@@ -134,7 +159,7 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		}
 		got := conflictMessage(app, desired.SourcesOf(app), child)
 		start := "Deployment web was not updated, so releases are blocked: " + c.conflict.Field + " is owned by "
-		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, "). "+c.want+plugin) || len(got) > 300 {
+		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, "). "+c.want+plugin) || len(got) > 320 {
 			t.Errorf("%s: got %d characters: %s", c.name, len(got), got)
 		}
 	}

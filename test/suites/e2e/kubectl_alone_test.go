@@ -78,6 +78,16 @@ var hotfixes = []hotfix{
 	},
 }
 
+// scaledBy returns a hotfix of another client, which scales through the subresource.
+func scaledBy(manager string) hotfix {
+	scale := "kubectl patch deployment/web --subresource=scale --type=merge --field-manager=" + manager + " --patch="
+	return hotfix{
+		spec: "image: web:1, replicas: %s", releases: []string{"2"}, changed: "3", next: "1",
+		commands: []string{scale + "'spec: {replicas: 3}'"}, read: readCount,
+		revert: scale + "'spec: {replicas: 2}'",
+	}
+}
+
 // scaleAndUndo leaves two entries of the manager kubectl, which differ only in the subresource.
 var scaleAndUndo = hotfix{
 	name: "scale-and-undo", spec: "%s",
@@ -103,6 +113,11 @@ var _ = Describe("A user who has only kubectl and the manual", func() {
 			start("undo-"+h.name, func(u *kubectlUser) { u.undo(ctx, h) })
 			start("override-"+h.name, func(u *kubectlUser) { u.override(ctx, h) })
 		}
+		for name, manager := range map[string]string{"k9s": "k9s", "versioned": "kubectl1.37.3"} {
+			start("keep-"+name, func(u *kubectlUser) { u.keep(ctx, scaledBy(manager)) })
+			start("undo-"+name, func(u *kubectlUser) { u.undo(ctx, scaledBy(manager)) })
+		}
+		start("controller", func(u *kubectlUser) { u.releaseOverController(ctx) })
 		start("blocked", func(u *kubectlUser) { u.unblock(ctx, v1alpha1.ConflictAbort) })
 		start("yielded", func(u *kubectlUser) { u.unblock(ctx, v1alpha1.ConflictYield) })
 		start("unseen", func(u *kubectlUser) { u.releaseOverHotfix(ctx) })
@@ -207,6 +222,16 @@ func (u *kubectlUser) releaseOverHotfix(ctx context.Context) {
 	u.expectValue(ctx, readImage, "web:3")
 }
 
+// releaseOverController copies a controller's count under the policy, which does not end that claim.
+func (u *kubectlUser) releaseOverController(ctx context.Context) {
+	u.applySpec(ctx, "image: web:1, replicas: 2"+absorb)
+	u.run(ctx, scaledBy("keda").commands[0])
+	u.applySpec(ctx, "image: web:1, replicas: 3"+absorb)
+	u.applySpec(ctx, "image: web:1, replicas: 1"+absorb)
+	Expect(u.application(ctx, u.app).Status.Conflicts).To(ConsistOf(HaveField("Manager", "keda")))
+	Expect(u.run(ctx, readCount)).To(Equal("3"))
+}
+
 func (u *kubectlUser) keepOneOfTwoVariables(ctx context.Context) {
 	const readAll = "kubectl get deployment/web --output=jsonpath='{.spec.template.spec.containers[0].env[*].value}'"
 	u.applySpec(ctx, "image: web:1, env: [{name: A, value: cold}]"+absorb)
@@ -265,7 +290,7 @@ func (u *kubectlUser) awaitConflicts(ctx context.Context, count int) []string {
 	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
 	Expect(strings.Contains(app.Status.Message, "spec.hotfixPolicy to Absorb")).To(Equal(needsPolicy), app.Status.Message)
 	if count == 1 && app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
-		Expect(len(app.Status.Message)).To(BeNumerically("<=", 300), app.Status.Message)
+		Expect(len(app.Status.Message)).To(BeNumerically("<=", 320), app.Status.Message)
 	}
 	return strings.Split(u.run(ctx, u.listConflicts), "\n")
 }

@@ -102,12 +102,8 @@ var endings = []ending{
 
 // useOneTimeFlag runs the operator with --one-time-field-managers until the end of the spec or the ordered container.
 func useOneTimeFlag(ctx context.Context) {
-	restart := func(ctx context.Context, flags ...string) {
-		Expect(env.StopOperator()).To(Succeed())
-		Expect(env.StartOperator(ctx, flags...)).To(Succeed())
-	}
-	restart(ctx, "--one-time-field-managers="+flaggedManager)
-	DeferCleanup(func(ctx SpecContext) { restart(ctx) })
+	Expect(env.RestartOperator(ctx, "--one-time-field-managers="+flaggedManager)).To(Succeed())
+	DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
 }
 
 var _ = Describe("Ending the conflict on one of two patched fields", Ordered, ContinueOnFailure, func() {
