@@ -36,6 +36,10 @@ func (p *Plan) target(main string) (template, error) {
 		// The main container was renamed.
 		if live.at(s.main) == nil {
 			s.liveMain = current
+			// Another manager that owns the container itself blocks the rename, so warnOfRemovedValues cannot predict its loss.
+			if owners := s.foreignOwners(s.main); len(owners) > 0 && len(s.others.Owners(current)) > 0 {
+				p.warn("the main container gets its former name, which removes the fields that %s set in it", words.Managers(owners))
+			}
 			if desired.at(field(current, "imagePullPolicy")) == nil {
 				delete(fieldsOf(live.at(current)), "imagePullPolicy") // the apply creates the container anew, without this default
 			}
