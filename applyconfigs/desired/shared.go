@@ -24,7 +24,7 @@ func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
 		if entry.Manager == record.Operator || entry.Manager == record.Handover {
 			continue
 		}
-		if entry.IsOneTime() && s.app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+		if entry.IsStandardKubectl() && s.app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
 			continue // the operator drops this claim before its next apply
 		}
 		entry.Fields.Intersection(own).Iterate(func(path fieldpath.Path) {

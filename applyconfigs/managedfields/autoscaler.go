@@ -8,7 +8,7 @@ import (
 // IsAutoscaler reports whether a manager writes through the scale subresource, as a HorizontalPodAutoscaler and KEDA
 // do, and is not one of the tools that people use.
 func (m Manager) IsAutoscaler() bool {
-	return m.Subresource == Autoscaler.Subresource && m != ScaledToZero && !m.ActsForPeople()
+	return m.Subresource == Autoscaler.Subresource && m != ScaledToZero && !m.ActsForPeople() && !m.IsOneTime()
 }
 
 // controllerNames are the managers under which the HorizontalPodAutoscaler controller writes. A manager defaults to the name

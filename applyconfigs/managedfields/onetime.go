@@ -1,7 +1,9 @@
 package managedfields
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -14,8 +16,25 @@ var kubectlManagers = []string{
 	"kubectl-set", "kubectl-taint",
 }
 
-// IsOneTime reports whether a manager's claims were left by a kubectl command, which does not repeat its write or
-// release the field.
+// interactiveClients are the field managers of oc, k9s, the consoles of OpenShift and GKE, the Kubernetes Dashboard, and Argo CD's
+// web page. Lens and Rancher are missing, because controllers can write under their names too: "node-fetch" and "agent".
+var interactiveClients = []string{"oc", "k9s", "Mozilla", "GoogleCloudConsole", "dashboard", "argocd-server"}
+
+// versionedKubectl matches the name of a kubectl binary that a version manager, such as kuberlr, has installed.
+var versionedKubectl = regexp.MustCompile(`^kubectl[-_.]?v?\d+(\.\d+)+$`)
+
+// IsOneTime reports whether a manager's claims were left by an interactive client, such as kubectl, oc, k9s or a web console.
+// Such a client does not repeat its write or release the field.
 func (m Manager) IsOneTime() bool {
+	if m.Operation != metav1.ManagedFieldsOperationUpdate {
+		return false
+	}
+	program := strings.TrimSuffix(m.Name, ".exe")
+	return m.IsStandardKubectl() || slices.Contains(interactiveClients, program) || versionedKubectl.MatchString(program)
+}
+
+// IsStandardKubectl reports whether a manager is a one-time manager with one of kubectl's standard names. Only these can lose
+// a claim on a value that the spec no longer has. With a further name, an upgrade would start the releases that it blocks.
+func (m Manager) IsStandardKubectl() bool {
 	return m.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(kubectlManagers, m.Name)
 }

@@ -129,7 +129,7 @@ func (in *Input) migrated() (ownership.Object, error) {
 		}
 	}
 	if in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
-		live, err = takeover.DropShared(in.Intent, live, managedfields.Manager.IsOneTime)
+		live, err = takeover.DropShared(in.Intent, live, managedfields.Manager.IsStandardKubectl)
 		if err != nil {
 			return nil, err
 		}

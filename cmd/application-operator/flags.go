@@ -60,7 +60,7 @@ func (raw *rawFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&raw.namespaces, "watch-namespaces", "", "Comma-separated namespaces to watch. Empty: all.")
 	flags.StringVar(&raw.selector, "application-selector", "", "Label selector of the Applications to handle, as for kubectl get --selector. Empty: all.")
 	flags.StringVar(&raw.legacyManagers, "legacy-field-managers", "", "Comma-separated field managers of older operators. The operator takes over the fields of Deployments and Services that these managers own through updates, not through Server-Side Apply. List only managers that no longer write.")
-	flags.StringVar(&raw.oneTimeManagers, "one-time-field-managers", "", "Comma-separated field managers that people use for hotfixes, such as kubectl-edit,kubectl-set. Once the spec has the value that such a manager wrote through an update, the operator drops the manager's claim on the field, so that the next change causes no conflict.")
+	flags.StringVar(&raw.oneTimeManagers, "one-time-field-managers", "", "Comma-separated field managers that people use for hotfixes, such as kubectl-edit, or node-fetch for Lens. Once the spec has the value that such a manager wrote through an update, the operator drops the manager's claim on the field, so that the next change causes no conflict.")
 	flags.UintVar(&raw.verbosity, "v", 0, "Log verbosity. 0 logs changes and status reports; 1 also logs objects that were already in sync; higher levels add messages from the Kubernetes libraries. From 8 on, complete requests and responses are logged, with all values. Same as --zap-log-level with a number.")
 }
 

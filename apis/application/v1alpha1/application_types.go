@@ -386,9 +386,9 @@ type ApplicationSpec struct {
 	// +optional
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// hotfixPolicy specifies what happens to a field of a child that a kubectl command, such as set, scale or edit, has
-	// changed, once the spec has the same value. With Share, the default, kubectl keeps owning the field, so the next change of
-	// it conflicts. With Absorb, the operator becomes its only owner. A value that no spec has had stays a conflict.
+	// hotfixPolicy specifies what happens to a field of a child that kubectl, oc, k9s or a known web console has changed, once
+	// the spec has the same value. With Share, the default, that client keeps owning the field, so the next change of it conflicts.
+	// With Absorb, the operator becomes its only owner. A value that the spec has not had since the hotfix stays a conflict.
 	// +optional
 	HotfixPolicy HotfixPolicy `json:"hotfixPolicy,omitempty"`
 
@@ -462,13 +462,13 @@ const (
 	ConflictYield ConflictPolicy = "Yield"
 )
 
-// HotfixPolicy specifies whether kubectl's commands keep owning a field once the spec has their value.
+// HotfixPolicy specifies whether interactive clients, such as kubectl, keep owning a field once the spec has their value.
 //
 // +kubebuilder:validation:Enum=Share;Absorb
 type HotfixPolicy string
 
 const (
-	// HotfixShare leaves kubectl an owner of the field, as Server-Side Apply does.
+	// HotfixShare leaves the client an owner of the field, as Server-Side Apply does.
 	HotfixShare HotfixPolicy = "Share"
 	// HotfixAbsorb makes the operator the only owner of the field.
 	HotfixAbsorb HotfixPolicy = "Absorb"

@@ -10,6 +10,7 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -131,6 +132,27 @@ func wayToSetPort(source desired.Source, kind string, conflict ownership.Conflic
 		number = "servicePort" // port would also change the port of the pods
 	}
 	return fmt.Sprintf("set %s.%s to the number of the live port", strings.TrimPrefix(source.Path[:len(source.Path)-1].String(), "."), number)
+}
+
+const setTargetsByNumber = "set spec.targetPortsByNumber to true"
+
+func isTargetPort(conflict ownership.Conflict) bool {
+	return strings.HasPrefix(conflict.Field, ".spec.ports[") && strings.HasSuffix(conflict.Field, "].targetPort")
+}
+
+// targetsOwnNumber reports whether a Service targets a port of the spec by its number, where the operator generates its name.
+func targetsOwnNumber(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, conflict ownership.Conflict) bool {
+	if !isTargetPort(conflict) || result.Intent == nil {
+		return false
+	}
+	if source, _ := sources.Of(result.Kind, conflict.Path); source.Held && source.Partial != "" {
+		return false
+	}
+	name, _ := result.Intent.Value(conflict.Path)
+	live, _ := liveValues(result)(conflict.Path)
+	return slices.ContainsFunc(app.Ports(), func(port v1alpha1.Port) bool {
+		return name == port.Name && fmt.Sprint(live) == fmt.Sprint(port.Port)
+	})
 }
 
 // wayToRemove returns the remedy that removes the field from the spec, if there is one.

@@ -44,7 +44,8 @@ func anyManager(managedfields.Manager) bool { return true }
 
 // sharedMessage warns about the fields of synced children whose next change would conflict with one of the selected managers.
 func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results []*outcome.Result, selected func(managedfields.Manager) bool) string {
-	var warnings []string
+	var children []string
+	fields := map[string][]string{} // by the name of their manager
 	var autoscaler string
 	var managers []managedfields.Manager
 	effect := "would conflict"
@@ -55,7 +56,6 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 		if result.Live == nil || !result.InSync() {
 			continue
 		}
-		owners := map[string][]string{}
 		for _, c := range sources.Shared(result.Kind, result.Live) {
 			if !selected(c.Owner()) {
 				continue
@@ -69,26 +69,40 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 				}
 				continue
 			}
-			owners[displayPath(c.Field)] = append(owners[displayPath(c.Field)], fmt.Sprintf("%q", c.Manager))
+			children = append(children, result.Describe())
+			fields[c.Manager] = append(fields[c.Manager], displayPath(c.Field))
 			managers = append(managers, c.Owner())
 		}
-		if len(owners) > 0 {
-			warnings = append(warnings, fmt.Sprintf("%s %s %s: %s", sharedWarning, result.Describe(), effect, listOwned(owners)))
-		}
 	}
-	return sentences(append(warnings, sharedRemedy(app, managers), autoscaler)...)
+	if len(managers) == 0 {
+		return autoscaler
+	}
+	warning := fmt.Sprintf("%s %s %s: %s", sharedWarning, strings.Join(slices.Compact(children), " and "), effect, listByManager(fields))
+	return sentences(warning, sharedRemedy(app, managers), autoscaler)
+}
+
+// listByManager lists the fields of each manager, and names that manager once.
+func listByManager(fields map[string][]string) string {
+	var lists []string
+	for _, manager := range firstOf(slices.Sorted(maps.Keys(fields)), maxListedFields) {
+		slices.Sort(fields[manager])
+		lists = append(lists, fmt.Sprintf("%s of %q", listSome(slices.Compact(fields[manager])), manager))
+	}
+	return strings.Join(lists, "; ")
 }
 
 // sharedRemedy returns advice on how to stop sharing fields with the given managers.
 func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) string {
 	command := fmt.Sprintf("run kubectl application take %s --shared --namespace=%s", app.Name, app.Namespace)
+	areAllOneTime := !slices.ContainsFunc(managers, func(m managedfields.Manager) bool { return !m.IsOneTime() })
+	needsPolicy := areAllOneTime && app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
 	switch {
-	case len(managers) == 0:
-		return ""
 	case slices.Contains(managers, record.Kept):
 		return "Once the kept values are in Git, " + command + " --manager=" + record.Kept.Name
-	case !slices.ContainsFunc(managers, func(m managedfields.Manager) bool { return !m.IsOneTime() }):
-		return "To prevent that, " + setAbsorb + "; or " + command
+	case needsPolicy && isSyncedFromGit(app):
+		return "Once their values are in Git, and before changing them, " + setAbsorb + " there; or " + command
+	case needsPolicy:
+		return "Before changing them, " + setAbsorb + "; or " + command
 	case !slices.ContainsFunc(managers, record.MayKeepWriting):
 		return "Before changing them, " + command
 	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:

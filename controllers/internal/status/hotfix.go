@@ -18,13 +18,33 @@ import (
 // spec alone would only postpone the conflict.
 const setAbsorb = "set spec.hotfixPolicy to Absorb"
 
-// areOneTime reports whether kubectl commands have caused all of the conflicts.
+// shortMessage is the length that the message about one conflicting field should not exceed.
+const shortMessage = 320
+
+// areOneTime reports whether interactive clients have caused all of the conflicts.
 func areOneTime(conflicts []ownership.Conflict) bool {
 	return !slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return !c.Owner().IsOneTime() })
 }
 
-// hotfixMessage describes conflicts that kubectl commands have caused: their effect, the edit that ends them, and the
-// plugin's commands.
+// isSyncedFromGit reports whether Argo CD or Flux would undo an edit of the Application. If that edit had ended the claim
+// on a hotfix, the operator would then roll out the value that the hotfix has replaced.
+func isSyncedFromGit(app *v1alpha1.Application) bool {
+	return app.Annotations[record.ArgoCDTrackingAnnotation] != "" ||
+		app.Labels[record.FluxKustomizationLabel] != "" ||
+		app.Labels[record.FluxHelmReleaseLabel] != ""
+}
+
+// commitToGit returns the advice for an Application that is synced from Git.
+func commitToGit(change string) string {
+	return "Commit " + change + " to Git, and do not edit the Application"
+}
+
+func resolveCommand(app *v1alpha1.Application) string {
+	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
+}
+
+// hotfixMessage describes conflicts that interactive clients have caused: their effect, the edit that ends them, and the
+// plugin's command.
 func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
 	blocked := "its changes"
 	if result.Kind == desired.DeploymentKind.Kind {
@@ -44,30 +64,57 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 			steps = append(steps, removeDuplicates)
 		case conflict.Against != "": // two different fields exclude each other
 			steps = append(steps, "change one of the two fields")
+		case targetsOwnNumber(app, sources, result, conflict):
+			steps = append(steps, setTargetsByNumber)
+		case isTargetPort(conflict):
+			steps = append(steps, "give spec.service and the Service the same targetPort")
 		default:
 			needsEqualValues = true
 		}
 	}
-	steps = firstOf(slices.Compact(steps), maxNamedConflicts)
+	edit := hotfixEdit(app, result, firstOf(slices.Compact(steps), maxNamedConflicts), needsEqualValues)
+
+	message := fmt.Sprintf("%s was not updated, so %s are blocked: %s. %s; or run %s",
+		result.Describe(), blocked, listConflicts(conflicts), strings.ToUpper(edit[:1])+edit[1:], resolveCommand(app))
+	if len(conflicts) == 1 && len(message) > shortMessage {
+		return strings.Replace(message, `" (Update)`, `"`, 1) // every one-time manager has this operation
+	}
+	return message
+}
+
+// hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied.
+func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps []string, needsEqualValues bool) string {
+	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
+	isInGit := isSyncedFromGit(app)
+	switch {
+	case isInGit && len(steps) == 0 && needsPolicy:
+		return commitToGit("the live value and hotfixPolicy: Absorb")
+	case isInGit && len(steps) == 0:
+		return commitToGit("the live value")
+	case !isInGit && needsPolicy && isPolicyEnough(app, result):
+		return setAbsorb + ", which replaces the live value with the spec's"
+	}
+
 	if needsEqualValues {
 		steps = append(steps, "give the spec and the "+result.Kind+" the same value")
 	}
-	if app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb {
-		if areShared(result) && metav1.IsControlledBy(result.Live, app) {
-			steps = nil
-		}
+	if needsPolicy {
 		steps = append(steps, setAbsorb)
 	}
-
 	edit := strings.Join(steps, ", and ")
-	return fmt.Sprintf("%s was not updated, so %s are blocked: %s. %s; or run kubectl application keep or take",
-		result.Describe(), blocked, listConflicts(conflicts), strings.ToUpper(edit[:1])+edit[1:])
+	if isInGit {
+		return sentences(edit, commitToGit("the spec"))
+	}
+	return edit
 }
 
-// areShared reports whether the operator also owns every conflicting field, so that an earlier spec had its live value.
-func areShared(result *outcome.Result) bool {
+// isPolicyEnough reports whether hotfixPolicy Absorb alone ends every conflict, because kubectl shares the fields with the operator.
+func isPolicyEnough(app *v1alpha1.Application, result *outcome.Result) bool {
 	owned := record.Of(result.Live).Fields(record.Operator)
-	return !slices.ContainsFunc(result.Conflicts, func(c ownership.Conflict) bool { return c.IsRepeated() || !owned.Has(c.Path) })
+	outlastsPolicy := func(c ownership.Conflict) bool {
+		return c.IsRepeated() || !owned.Has(c.Path) || !c.Owner().IsStandardKubectl()
+	}
+	return !slices.ContainsFunc(result.Conflicts, outlastsPolicy) && metav1.IsControlledBy(result.Live, app)
 }
 
 // wayToKeepPort says which field of the spec keeps a live port, if the conflict is about one. The wrong field would change

@@ -26,8 +26,15 @@ func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result
 	if len(result.Conflicts) > 0 && areOneTime(result.Conflicts) {
 		return hotfixMessage(app, sources, result)
 	}
-	return fmt.Sprintf("%s was not updated: %s. %s",
-		result.Describe(), listConflicts(result.Conflicts), advice(sources, result))
+	parts := []string{result.Describe() + " was not updated: " + listConflicts(result.Conflicts), advice(sources, result)}
+	isOwnNumber := func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }
+	if slices.ContainsFunc(firstOf(result.Conflicts, maxConflicts), isOwnNumber) {
+		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)
+	}
+	if isSyncedFromGit(app) {
+		parts = append(parts, commitToGit("any change of the spec"))
+	}
+	return sentences(append(parts, "To keep or take the fields, run "+resolveCommand(app))...)
 }
 
 // maxShown bounds the length of a field's path in a message, in bytes.

@@ -227,7 +227,12 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		synced.message = sentences(inSyncMessage(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
-	synced.message = sentences(synced.message, paused, synced.hint, sharedMessage(app, sources, results, anyManager))
+	synced.message = sentences(synced.message, paused, synced.hint)
+
+	// A warning about later conflicts would bury the remedy for the current one.
+	if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Conflict }) {
+		synced.message = sentences(synced.message, sharedMessage(app, sources, results, anyManager))
+	}
 	return synced
 }
 

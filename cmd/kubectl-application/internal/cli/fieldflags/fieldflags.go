@@ -48,10 +48,10 @@ func (f *Flags) AddConflicts(cmd *cobra.Command, allUsage string) {
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("manager", f.CompleteManagers()))
 }
 
-// Require returns an error unless --field, --all or --manager is set.
-func (f *Flags) Require() error {
+// Require returns an error unless --field, --all or --manager is set. The example has the arguments of a complete command.
+func (f *Flags) Require(example ...string) error {
 	if len(f.Fields) == 0 && !f.All && f.Manager == "" {
-		return errors.New("no field: name one with --field or, for keep and take, select all conflicts with --all")
+		return f.factory.UsageError("no field: name one with --field or, for keep and take, select all conflicts with --all", example...)
 	}
 	return nil
 }

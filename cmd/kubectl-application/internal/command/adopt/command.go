@@ -4,7 +4,6 @@ package adopt
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -54,7 +53,7 @@ The exit code is 1 if an adoption is not finished.`,
 
 func (o *options) run(ctx context.Context, names []string) error {
 	if o.all == (len(names) > 0) {
-		return errors.New("name the Applications, or select all of the namespace with --all")
+		return o.factory.UsageError("name the Applications, or select all of the namespace with --all", "adopt", cli.ExampleName)
 	}
 	c, err := o.factory.Client()
 	if err != nil {

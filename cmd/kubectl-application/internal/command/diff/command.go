@@ -3,7 +3,6 @@ package diff
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -90,7 +89,7 @@ result is unknown.`,
 
 func (o *options) run(ctx context.Context, args []string) error {
 	if (len(args) == 0) == (len(o.input.Names()) == 0) {
-		return errors.New("name either an Application or, with --filename, a file")
+		return o.factory.UsageError("name either an Application or, with --filename, a file", "diff", cli.ExampleName)
 	}
 	if o.serverSide != nil && len(o.input.Names()) == 0 {
 		return fmt.Errorf("--%s applies only to files: name one with --filename", serverSideFlag)

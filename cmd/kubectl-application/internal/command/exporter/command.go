@@ -28,7 +28,7 @@ Nothing is changed. Standard error shows the commands that delete the Applicatio
 and the steps to take first if the Application comes from Git or a chart.`,
 		Example: `  # Continue without the Application
   kubectl application export web > web.yaml`,
-		Args:              cobra.ExactArgs(1),
+		Args:              f.RequireName(),
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return run(cmd.Context(), f, args[0]) },
 	}

@@ -2,6 +2,7 @@
 package give
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,6 +29,12 @@ type options struct {
 	redact        bool
 }
 
+// The parts of the example for an incomplete command.
+const (
+	exampleField   = "--field=.spec.replicas"
+	exampleManager = "argocd-controller"
+)
+
 // operations are the values of --to-operation.
 var operations = []string{string(metav1.ManagedFieldsOperationApply), string(metav1.ManagedFieldsOperationUpdate)}
 
@@ -49,7 +56,7 @@ The command prints its plan and asks first. It sends one patch of metadata.manag
 plan. An Event on the Application records who ran the command.`,
 		Example: `  # Let the GitOps tool decide about the number of pods from now on
   kubectl application give web --field=.spec.replicas --to=argocd-controller`,
-		Args:              cobra.ExactArgs(1),
+		Args:              f.RequireName(exampleField, "--to="+exampleManager),
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
 	}
@@ -57,7 +64,8 @@ plan. An Event on the Application records who ran the command.`,
 	cmd.Flags().StringVar(&o.to, "to", "", "The field manager that is to own the field.")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("to", o.selected.CompleteManagers()))
 	cmd.Flags().StringVar(&o.operation, "to-operation", "",
-		"How that manager writes: Apply or Update. Default: as it has written so far, or Apply.")
+		"How that manager writes: Apply or Update. Default: as it has written so far, or Apply. "+
+			"For oc, k9s, web consoles and a kubectl with a version in its name, the default is always Apply.")
 	cli.CompleteChoices(cmd, "to-operation", operations)
 	o.AddYes(cmd)
 	o.AddDryRun(cmd)
@@ -66,7 +74,7 @@ plan. An Event on the Application records who ran the command.`,
 }
 
 func (o *options) run(ctx context.Context, name string) error {
-	if err := o.selected.Require(); err != nil {
+	if err := o.selected.Require("give", name, exampleField, "--to="+cmp.Or(o.to, exampleManager)); err != nil {
 		return err
 	}
 	selection, err := o.selected.Selection()

@@ -113,7 +113,8 @@ func (o *options) validate(args []string) error {
 	case o.all && len(args)+len(o.input.Names()) > 0:
 		return errors.New("--all cannot be combined with a name or --filename")
 	case !o.all && (len(args) == 0) == (len(o.input.Names()) == 0):
-		return errors.New("name either a Deployment, as deployment/NAME, or a file, with --filename; or use --all")
+		return o.factory.UsageError("name either a Deployment, as deployment/NAME, or a file, with --filename; or use --all",
+			"import", "deployment/"+cli.ExampleName)
 	case !slices.Contains([]string{"", cli.DryRunNone, cli.DryRunServer}, o.dryRun):
 		return fmt.Errorf("--dry-run=%s: must be server or none", o.dryRun)
 	case o.timeout < 0:

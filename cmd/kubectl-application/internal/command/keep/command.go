@@ -32,10 +32,10 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Long: `Copy the live values of conflicting fields into the spec of the Application. If it comes from a file or from Git, change
 it there, too.
 
-The claim that a kubectl command left on these fields is dropped, so that the next release can roll out. If Argo CD or
-Flux tracks the Application, the claim moves to the manager application-kept instead, which protects the value until it
-is in Git. Any other manager keeps its claim: take the field if that manager has stopped writing it, and otherwise set
-conflictPolicy Yield.
+The claim that kubectl, oc, k9s or a known web console left on these fields is dropped, so that the next release can roll
+out. If Argo CD or Flux tracks the Application, the claim moves to the manager application-kept instead, which protects the
+value until it is in Git. Any other manager keeps its claim: take the field if that manager has stopped writing it, and
+otherwise set conflictPolicy Yield.
 
 With --unset, and for a replica count that an autoscaler sets, the fields are removed from the spec and left to their
 owners. A field without another owner would lose its value, so it is rejected: see "kubectl application give".
@@ -47,7 +47,7 @@ records who ran the command.`,
 
   # Leave the replica count to other managers from now on
   kubectl application keep web --field=.spec.replicas --unset`,
-		Args:              cobra.ExactArgs(1),
+		Args:              f.RequireName("--all"),
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
 	}
@@ -60,7 +60,7 @@ records who ran the command.`,
 }
 
 func (o *options) run(ctx context.Context, name string) error {
-	if err := o.selected.Require(); err != nil {
+	if err := o.selected.Require("keep", name, "--all"); err != nil {
 		return err
 	}
 	selection, err := o.selected.Selection()

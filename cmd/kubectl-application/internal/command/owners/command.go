@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -143,7 +142,7 @@ func (o *options) complete(cmd *cobra.Command, args []string) error {
 	case fromFiles && o.object != "":
 		return errors.New("--object chooses an object of an Application in the cluster: leave it out with --filename")
 	case !fromFiles && len(args) == 0:
-		return fmt.Errorf("name an Application, an object as TYPE/NAME, or a file with --filename; see \"%s --help\"", cmd.CommandPath())
+		return o.factory.UsageError("name an Application, an object as TYPE/NAME, or a file with --filename", cmd.Name(), cli.ExampleName)
 	}
 	return nil
 }

@@ -3,6 +3,8 @@ package resolve
 
 import (
 	"context"
+	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -33,7 +35,7 @@ is changed before the last answer.`,
 
   # Preview the changes
   kubectl application resolve web --dry-run=client`,
-		Args:              cobra.ExactArgs(1),
+		Args:              f.RequireName(),
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
 	}
@@ -50,5 +52,11 @@ func (o *options) run(ctx context.Context, name string) error {
 	request := claims.Request{Selection: &children.Selection{}, Changes: (&decisions{options: o}).plan}
 	resolve := write.New(o.factory, c, o.WriteOptions).Claims(request, claimview.Printer{Factory: o.factory, Redact: o.redact})
 	resolve.IsInteractive = true
-	return resolve.Run(ctx, name)
+	err = resolve.Run(ctx, name)
+	if !errors.Is(err, errUnanswered) && !errors.Is(err, write.ErrCancelled) {
+		return err
+	}
+	target := o.factory.Target(c.Namespace)
+	return fmt.Errorf("%w\nTo keep all live values:\n  %s\nTo replace them with the spec's values:\n  %s\nWith --yes, these commands ask no question",
+		err, target.Kubectl("application", "keep", name, "--all"), target.Kubectl("application", "take", name, "--all"))
 }

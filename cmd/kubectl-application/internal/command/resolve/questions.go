@@ -26,8 +26,7 @@ type decisions struct {
 	keep, take *children.Selection
 }
 
-var errUnanswered = errors.New("nothing was changed, because not all questions were answered: " +
-	"to avoid the questions, use kubectl application take or keep")
+var errUnanswered = errors.New("nothing was changed, because not all questions were answered")
 
 // plan returns the changes that the user has chosen. It is called again if an object has changed, but prompts only the
 // first time.

@@ -50,7 +50,7 @@ For related tasks, use kubectl on the Deployment:
 
   # Preview a rollback to revision 3
   kubectl application rollback web --to-revision=3 --dry-run=client`,
-		Args:              cobra.ExactArgs(1),
+		Args:              f.RequireName(),
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
 	}

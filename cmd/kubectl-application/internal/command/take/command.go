@@ -75,7 +75,8 @@ func (o *options) validate(names []string) error {
 	namesWholeFields := len(o.selected.Fields) > 0 && o.selected.Manager == ""
 	switch isSelected := o.allApplications || o.selector != ""; {
 	case isSelected == (len(names) > 0):
-		return errors.New("name the Applications, or select them with --all-applications or --selector")
+		return o.factory.UsageError("name the Applications, or select them with --all-applications or --selector",
+			"take", cli.ExampleName, o.exampleSelection())
 	case o.shared && changesValues:
 		return errors.New("--shared changes no value, so it excludes --all and --remove")
 	case o.remove && !namesWholeFields:
@@ -83,7 +84,26 @@ func (o *options) validate(names []string) error {
 	case o.shared:
 		return nil
 	}
-	return o.selected.Require()
+	example := append([]string{"take"}, names...)
+	if o.selector != "" {
+		example = append(example, "--selector="+o.selector)
+	} else if o.allApplications {
+		example = append(example, "--all-applications")
+	}
+	return o.selected.Require(append(example, "--all")...)
+}
+
+// exampleSelection returns the flag that selects the fields in an example. If the user has named some, it changes no other value.
+func (o *options) exampleSelection() string {
+	switch {
+	case o.shared:
+		return "--shared"
+	case len(o.selected.Fields) > 0:
+		return "--field=" + o.selected.Fields[0]
+	case o.selected.Manager != "":
+		return "--manager=" + o.selected.Manager
+	}
+	return "--all"
 }
 
 func (o *options) run(ctx context.Context, names []string) error {

@@ -2,6 +2,7 @@
 package transfer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,7 +47,7 @@ if its owners have changed.`,
 
   # Transfer all fields from client-side apply, and list the fields that Helm would then delete or overwrite
   kubectl application transfer deployment/web service/web --from=kubectl-client-side-apply --to=helm -f rendered.yaml`,
-		Args:              cobra.MinimumNArgs(1),
+		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
@@ -73,6 +74,10 @@ func (o *options) validate() (*managedfields.Manager, error) {
 }
 
 func (o *options) run(ctx context.Context, args []string) error {
+	if len(args) == 0 {
+		return o.factory.UsageError("name an object as TYPE/NAME",
+			"transfer", "deployment/"+cli.ExampleName, "--from="+cmp.Or(o.from, "kubectl-edit"), "--to="+cmp.Or(o.to, "helm"))
+	}
 	to, err := o.validate()
 	if err != nil {
 		return err

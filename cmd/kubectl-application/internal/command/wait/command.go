@@ -128,7 +128,7 @@ func (o *options) validate(names []string) error {
 	}
 	switch {
 	case len(given) == 0:
-		return errors.New("specify either the names of Applications, --filename, --selector or --all")
+		return o.factory.UsageError("specify either the names of Applications, --filename, --selector or --all", "wait", cli.ExampleName)
 	case len(given) > 1:
 		return fmt.Errorf("%s cannot be combined: specify only one of them", strings.Join(given, " and "))
 	case o.timeout < 0:

@@ -8,13 +8,13 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -31,7 +31,7 @@ func (c *Child) Target() (*ownership.Intent, error) {
 }
 
 // Leftovers returns the parts of the pod template or the Service's ports that are not in the spec, and that no
-// controller manages. These are list items without an owner, and fields that a kubectl command added, such as a
+// controller manages. These are list items without an owner, and fields that a one-time manager added, such as a
 // variable that "rollout undo" restored.
 func (c *Child) Leftovers() []fieldpath.Path {
 	if !c.IsManaged() {
@@ -54,7 +54,7 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) })
-		if root < 0 || c.IsDesired(path) || c.hasDefault(path) || desired.Rewriter(path) != "" {
+		if root < 0 || c.IsDesired(path) || c.hasDefault(path) || tools.Rewriter(path) != "" {
 			return
 		}
 		n := len(leftoverRoots[root]) + 1

@@ -76,6 +76,8 @@ type FieldChange struct {
 	Live, Desired any
 	// OutsideSpec is set if the field is not in the spec, so that it keeps its value but has no owner after the change.
 	OutsideSpec bool
+	// IsTakenBack is set if the operator will drop the recipient's claim again, under hotfixPolicy Absorb.
+	IsTakenBack bool
 }
 
 // SameAs reports whether another change has the same effect, so that the user's confirmation also covers it.

@@ -23,7 +23,8 @@ const maxManagerLength = 128
 type Recipient struct {
 	Name string
 	// Operation selects among the managedFields entries with that name, or sets the operation of a new entry. It
-	// defaults to the operation of the existing entry, or else to Apply.
+	// defaults to the operation of the existing entry, or else to Apply. For interactive clients other than kubectl, it
+	// always defaults to Apply.
 	Operation metav1.ManagedFieldsOperationType
 }
 
@@ -63,9 +64,10 @@ func Give(child *children.Child, fields []string, to *Recipient) (*Change, error
 	if err != nil {
 		return nil, err
 	}
-	if recipient != nil && recipient.IsOneTime() && child.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+	isAbsorbed := recipient != nil && recipient.IsOneTime() && child.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb
+	if isAbsorbed && recipient.IsStandardKubectl() {
 		return nil, refuse("spec.hotfixPolicy is Absorb, so the operator would take the field back from %q, and removing it from the spec "+
-			"would then delete its value: name a manager other than a kubectl command with --to", recipient.Name)
+			"would then delete its value: name another manager with --to, or set --to-operation=Apply", recipient.Name)
 	}
 	var changes []FieldChange
 	for _, text := range fields {
@@ -82,6 +84,7 @@ func Give(child *children.Child, fields []string, to *Recipient) (*Change, error
 		}
 		change := FieldChange{Path: path, Live: child.LiveAt(path), Desired: child.DesiredAt(path)}
 		isDesired := child.Intent.Fields().Has(path)
+		change.IsTakenBack = isAbsorbed && isDesired
 		claim := claimOn(path, owned)
 		switch {
 		case isDesired && recipient == nil:
@@ -133,6 +136,12 @@ func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manag
 		return nil, refuse("%q is not a valid manager name: use printable text of 1 to %d bytes", r.Name, maxManagerLength)
 	case strings.HasPrefix(r.Name, operator.Name):
 		return nil, refuse("%q is the operator itself", r.Name)
+	}
+
+	// Under hotfixPolicy Absorb, the operator would take the field back from the Update entry of an interactive client.
+	updater := managedfields.Manager{Name: r.Name, Operation: metav1.ManagedFieldsOperationUpdate}
+	if r.Operation == "" && updater.IsOneTime() && !updater.IsStandardKubectl() {
+		return new(managedfields.Applier(r.Name)), nil
 	}
 	var candidates []managedfields.Manager
 	for _, entry := range managed {

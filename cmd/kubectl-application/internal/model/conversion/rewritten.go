@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -34,7 +35,7 @@ func KnownWriter(path fieldpath.Path) string {
 			return "Reloader"
 		}
 	}
-	return desired.Rewriter(path)
+	return tools.Rewriter(path)
 }
 
 // omitControllerFields removes the annotations, the object's own labels and the load balancer's address if other controllers
@@ -68,7 +69,7 @@ func (c *converter) omitControllerFields(kind *desired.Kind, managed managedfiel
 // belongs to a controller if none of its owners is an author of the object. Environment variables are not judged this
 // way: users often set them in dashboards, and a redeployed program needs them.
 func rewriter(managed managedfields.Entries, field fieldpath.Path) string {
-	if known := desired.Rewriter(field); known != "" {
+	if known := tools.Rewriter(field); known != "" {
 		return known
 	}
 	var managers []managedfields.Manager

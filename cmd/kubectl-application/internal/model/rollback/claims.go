@@ -27,14 +27,14 @@ func (p *Plan) findClaims() {
 	})
 	p.changed = removed.Union(modified)
 
-	// One-time managers lose their claims on changed fields. A field that another manager shares cannot be removed.
+	// kubectl's commands lose their claims on changed fields. A field that another manager shares cannot be removed.
 	for _, entry := range p.others {
-		if entry.IsOneTime() && !entry.Fields.Intersection(p.changed).Intersection(p.owned).Empty() {
+		if entry.IsStandardKubectl() && !entry.Fields.Intersection(p.changed).Intersection(p.owned).Empty() {
 			p.OneTime = append(p.OneTime, entry.Manager)
 		}
 		for path := range entry.Fields.Intersection(removed).Leaves().All() {
 			isListed := slices.ContainsFunc(p.Differences, func(d Difference) bool { return managedfields.IsWithin(path, d.Path) })
-			if !entry.IsOneTime() && !ownership.IsKey(path) && !isListed {
+			if !entry.IsStandardKubectl() && !ownership.IsKey(path) && !isListed {
 				reason := "stays: shared with " + words.Managers([]managedfields.Manager{entry.Manager})
 				p.Differences = append(p.Differences, Difference{spec.Step{Path: path.Copy(), Before: p.child.LiveAt(path)}, reason})
 			}
@@ -65,7 +65,7 @@ func (p *Plan) DropOneTimeClaims(live *unstructured.Unstructured) (*ownership.Re
 	rewrite, err := ownership.NewRewrite(live)
 	if err == nil {
 		owned := managedfields.Recorded(live).Fields(managedfields.Applier(v1alpha1.FieldManager))
-		rewrite.Drop(p.changed.Intersection(owned), managedfields.Manager.IsOneTime)
+		rewrite.Drop(p.changed.Intersection(owned), managedfields.Manager.IsStandardKubectl)
 	}
 	return rewrite, err
 }

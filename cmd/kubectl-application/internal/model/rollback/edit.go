@@ -83,7 +83,7 @@ func Recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.En
 	if !hasOwner {
 		return nil
 	}
-	if owner.IsOneTime() {
+	if owner.IsStandardKubectl() {
 		owner.Manager = managedfields.Applier(tools.Kubectl.Manager)
 	}
 	return managedfields.Entries{owner}

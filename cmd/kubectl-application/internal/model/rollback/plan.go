@@ -35,7 +35,7 @@ type Plan struct {
 	// Steps are the changes of the spec. There are none if it matches the revision.
 	Steps       []spec.Step
 	Differences []Difference
-	// OneTime lists the one-time managers, such as kubectl-edit, that share a changed field. Their claims must be
+	// OneTime lists kubectl's standard managers, such as kubectl-edit, that share a changed field. Their claims must be
 	// dropped, because they would block the rollback.
 	OneTime []managedfields.Manager
 	// KeepsHotfix is set if the spec gets a live value that only other managers own.

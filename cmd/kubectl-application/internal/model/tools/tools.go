@@ -7,6 +7,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
@@ -53,8 +54,8 @@ const ClientSideManager = "kubectl-client-side-apply"
 const (
 	helmMarks        = "meta.helm.sh/"
 	helmHook         = "helm.sh/hook"
-	helmReleaseMark  = "helm.toolkit.fluxcd.io/name"
-	argoCDTrackingID = "argocd.argoproj.io/tracking-id"
+	helmReleaseMark  = record.FluxHelmReleaseLabel
+	argoCDTrackingID = record.ArgoCDTrackingAnnotation
 )
 
 // The known tools.
@@ -79,7 +80,7 @@ var (
 	Flux = &Tool{
 		Name: "Flux", Manager: "kustomize-controller",
 		Forces: true, syncs: true,
-		marks: []string{"kustomize.toolkit.fluxcd.io/name"}, managerIsMark: true,
+		marks: []string{record.FluxKustomizationLabel}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
 		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
 		MigratesLate: true, // its first apply is a dry run

@@ -68,6 +68,18 @@ func (p Printer) warnOfControllers(plan *claims.Plan) {
 		claims.TakeSharedCommand(target, app.Name, managers))
 }
 
+// warnOfAbsorbedFields warns, before the confirmation, if the recipient of the give command cannot keep a field.
+func (p Printer) warnOfAbsorbedFields(plan *claims.Plan) {
+	for _, change := range plan.Changes {
+		for _, field := range change.Fields {
+			if field.IsTakenBack {
+				fmt.Fprintf(p.Factory.ErrOut, "Warning: spec.hotfixPolicy is Absorb, so the operator takes %s back, and the value will be lost "+
+					"when the field leaves the spec. To prevent that, use --to-operation=Apply.\n", words.Path(field.Path))
+			}
+		}
+	}
+}
+
 // maxNamedValues is the number of changed fields that a summary lists by path.
 const maxNamedValues = 3
 

@@ -61,6 +61,9 @@ func (p Printer) next(plan *claims.Plan, change *claims.Change) {
 }
 
 func (p Printer) nextOfGive(plan *claims.Plan, change *claims.Change, field *claims.FieldChange) {
+	if field.IsTakenBack {
+		return // the preview has warned that removing the field loses its value
+	}
 	out, child := p.Factory.Out, change.Child
 	if !child.Intent.Fields().Has(field.Path) {
 		fmt.Fprintf(out, "The operator has no claim on %s any more, and its value stays.\n", words.Path(field.Path))

@@ -26,6 +26,7 @@ func (p Printer) Preview(plan *claims.Plan) {
 		p.previewUnblocked(unblocked)
 	}
 	p.warnOfControllers(plan)
+	p.warnOfAbsorbedFields(plan)
 }
 
 // PreviewChange prints one change of a plan.
