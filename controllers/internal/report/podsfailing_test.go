@@ -26,6 +26,8 @@ type podObservation struct {
 	history  []v1alpha1.Revision
 	// recording is a pod status of package podstatuses, or empty if the cause is unknown.
 	recording string
+	// waiting, if set, replaces the state of the recorded container by one with this reason.
+	waiting string
 	// isAfterRestart is set if the operator has lost its memory.
 	isAfterRestart bool
 }
@@ -35,6 +37,9 @@ func (o podObservation) cause() string {
 		return ""
 	}
 	pod := &corev1.Pod{Status: podstatuses.Load(o.recording, fixture.Start)}
+	if o.waiting != "" {
+		pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: o.waiting}}
+	}
 	return slices.MaxFunc(podhealth.Inspect(pod, fixture.Start.Add(30*time.Second)), podhealth.Compare).Summary
 }
 
@@ -83,6 +88,15 @@ func TestOnlyFaultsOfTheReleaseCauseAWarning(t *testing.T) {
 		notes, _ := announce(t, o, o)
 		if diff := cmp.Diff(want, notes); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", recording, diff)
+		}
+	}
+}
+
+func TestEachReasonWhyAContainerCannotRunCausesAWarning(t *testing.T) {
+	for _, reason := range []string{"CreateContainerConfigError", "CreateContainerError", "InvalidImageName", "PostStartHookError"} {
+		notes, _ := announce(t, podObservation{revision: 2, recording: "wrong-image", waiting: reason})
+		if len(notes) != 1 || !strings.Contains(notes[0], reason) {
+			t.Errorf("%s: got the notes %q", reason, notes)
 		}
 	}
 }

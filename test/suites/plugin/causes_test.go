@@ -2,11 +2,11 @@ package plugin
 
 import (
 	"context"
-	"time"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -14,7 +14,9 @@ import (
 )
 
 var _ = Describe("For pod statuses that a kubelet has recorded", withControllers, func() {
-	It("the operator, wait and status name the same cause", func(ctx SpecContext) {
+	It("the operator, wait and status name the same cause, and wait gives its advice once when it finds it and once in the failure", func(ctx SpecContext) {
+		allow(ctx, "without-lists", rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"get"}})
+
 		// Each Application is named after its recording. They share the operator's grace period.
 		specs := map[string]string{
 			"wrong-command":       "command: [/nope]",
@@ -23,18 +25,10 @@ var _ = Describe("For pod statuses that a kubelet has recorded", withControllers
 			"sidecar-unready":     "initContainers: [{name: side, image: a, restartPolicy: Always}]",
 		}
 		for name, spec := range specs {
-			applyNamed(ctx, name, "{image: '"+unpullableImage+"', "+spec+"}") // the simulated kubelet writes such a pod's status only once
+			applyNamed(ctx, name, "{image: '"+unpullableImage+"', "+spec+"}")
 		}
 		for name := range specs {
-			Eventually(ctx, func(g Gomega, ctx context.Context) {
-				pods := &corev1.PodList{}
-				g.Expect(env.Client.List(ctx, pods, client.InNamespace(namespace), client.MatchingLabels{"app": name})).To(Succeed())
-				g.Expect(pods.Items).To(ConsistOf(HaveField("Status.ContainerStatuses", Not(BeEmpty()))))
-				pod, recorded := &pods.Items[0], podstatuses.Load(name, time.Now().Add(-20*time.Second))
-				pod.Status.Phase, pod.Status.Conditions = recorded.Phase, recorded.Conditions
-				pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses = recorded.InitContainerStatuses, recorded.ContainerStatuses
-				g.Expect(env.Client.Status().Update(ctx, pod)).To(Succeed())
-			}).Should(Succeed())
+			givenFailingPod(ctx, name, name)
 		}
 		for name := range specs {
 			cause := podstatuses.Cause(name)
@@ -43,7 +37,12 @@ var _ = Describe("For pod statuses that a kubelet has recorded", withControllers
 				err := env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, app)
 				return app.Status.Message, err
 			}).Should(HavePrefix("Pods are unavailable: " + cause))
-			Expect(plugin(ctx, "wait", name, "--timeout=0").stderr).To(MatchRegexp(`(?m)^pod %s-\S+: .*\Q%s\E$`, name, cause))
+			r := plugin(ctx, "wait", name, "--timeout=1s")
+			Expect(r.stderr).To(MatchRegexp(`(?m)^pod %s-\S+: .*\Q%s\E$`, name, cause))
+			_, advice, _ := strings.Cut(cause, ". ")
+			Expect(strings.Count(r.stdout+r.stderr, advice)).To(Equal(2), name)
+			Expect(r.stdout + r.stderr).NotTo(ContainSubstring("Pods are unavailable"))
+			Expect(plugin(ctx, "wait", name, "--timeout=0", "--as=without-lists").stderr).To(ContainSubstring("Pods are unavailable: " + cause))
 			Expect(plugin(ctx, "status", name, "--output=json").stdout).To(MatchRegexp(`"cause": ?"\Q%s\E"`, cause))
 		}
 	})

@@ -37,6 +37,13 @@ func Status(code int) Fault {
 	return Fault{fmt.Sprint(code), func(e *exchange) { writeStatus(e.writer, code, e.request) }}
 }
 
+// Text responds with 200 and a plain text, as a kubelet does for a container's log. The request is not forwarded.
+func Text(body func(*http.Request) string) Fault {
+	return Fault{"text", func(e *exchange) {
+		_, _ = io.WriteString(e.writer, body(e.http)) // the client may have read enough
+	}}
+}
+
 // NotServed responds with a plain-text 404, like a load balancer for an unknown path, or like kube-apiserver before it
 // serves a resource.
 func NotServed() Fault {
