@@ -12,8 +12,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	policyv1 "k8s.io/api/policy/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -113,7 +111,7 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Entry("without the flag", "--logs=false", logText("secret"), "--logs"),
 		Entry("if the log is forbidden", "--logs", faultproxy.Status(http.StatusForbidden), "cannot read the log .*forbidden"),
 		Entry("if the log is gone", "--logs", logText("unable to retrieve container logs for containerd://1"), "cannot read the log .*no longer"),
-		Entry("if the log is slow", "--logs", faultproxy.Hang(), "cannot read the log .*deadline"),
+		Entry("if the log is slow", "--logs", faultproxy.Hang(time.Minute), "cannot read the log .*deadline"),
 	)
 
 	DescribeTable("includes the kubelet's reason in wait and status, for", func(ctx SpecContext, recording, reason, otherProbe string) {
@@ -175,12 +173,8 @@ var _ = Describe("A release that succeeds", withControllers, func() {
 		const spec = "{image: a:1, replicas: 2, selector: {matchLabels: {app: web}}, disruptionBudget: {%s}}"
 		releaseWorkingRevision(ctx, fmt.Sprintf(spec, ""))
 		Expect(statusText(ctx)).NotTo(ContainSubstring("minAvailable"))
-		budget := get(ctx, &policyv1.PodDisruptionBudget{})
-		failed := budget.DeepCopy() // the test cluster runs no disruption controller
-		meta.SetStatusCondition(&failed.Status.Conditions, metav1.Condition{
-			Type: "DisruptionAllowed", Status: metav1.ConditionFalse, Reason: "SyncFailed", Message: "jobs.batch does not implement the scale subresource",
-		})
-		Expect(env.Client.Status().Patch(ctx, failed, client.MergeFrom(budget))).To(Succeed())
+		Expect(env.CreateYAML(ctx, "author", namespace, `{apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {template: {
+  metadata: {labels: {app: web}}, spec: {restartPolicy: Never, containers: [{name: migrate, image: `+unpullableImage+`}]}}}}`)).To(Succeed())
 		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring("minAvailable")))
 		Expect(statusText(ctx)).To(ContainSubstring("minAvailable"))
 		givenSynced(ctx, fmt.Sprintf(spec, "minAvailable: 1"))
