@@ -6,6 +6,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -48,6 +49,11 @@ func buildBudget(app *v1alpha1.Application, _ buildInput) (any, error) {
 // percentages up.
 func observeBudget(live *policyv1.PodDisruptionBudget, deployment *appsv1.Deployment) Observation {
 	o := Observation{Summary: fmt.Sprint("disruptions allowed: ", live.Status.DisruptionsAllowed)}
+	if cannotCountPods(live) {
+		o.Warning = "refuses every eviction (SyncFailed), which blocks node drains: it may select pods whose controller has no replica count, " +
+			"such as a Job's. Set only minAvailable, as a number, or change the labels of those pods"
+		return o
+	}
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) == 0 {
 		return o
 	}
@@ -59,6 +65,16 @@ func observeBudget(live *policyv1.PodDisruptionBudget, deployment *appsv1.Deploy
 		o.Warning = effect + "lower minAvailable, or run more replicas"
 	}
 	return o
+}
+
+// cannotCountPods reports whether the disruption controller fails to compute how many pods to expect. A numeric minAvailable
+// does not depend on that count.
+func cannotCountPods(live *policyv1.PodDisruptionBudget) bool {
+	if least := live.Spec.MinAvailable; least != nil && least.Type == intstr.Int {
+		return false
+	}
+	allowed := meta.FindStatusCondition(live.Status.Conditions, policyv1.DisruptionAllowedCondition)
+	return allowed != nil && allowed.Reason == policyv1.SyncFailedReason
 }
 
 func importBudget(app *v1alpha1.Application, deployment *appsv1.Deployment, live *policyv1.PodDisruptionBudget) (belongs bool, obstacle string) {

@@ -135,11 +135,9 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 			s.countHandover(c, step)
 		}
 	}
-	var warnings []string
-	result, err := s.Applier.Execute(apiwarning.Collect(ctx, &warnings), c.plan, options)
+	result, err := s.Applier.Execute(apiwarning.Collect(ctx, &c.result.Warnings), c.plan, options)
 	c.recordRemoved(before, result.Object)
 	if err == nil {
-		c.result.Warnings = warnings
 		return s.conclude(c, result)
 	}
 

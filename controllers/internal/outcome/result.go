@@ -41,7 +41,7 @@ type Result struct {
 	Dropped managedfields.Entries
 	// Removed are the fields of other managers that have left the object with their list item.
 	Removed managedfields.Entries
-	// Warnings are those of the API server about the applies that have succeeded.
+	// Warnings are those of the API server about the applies, even if a later one has failed.
 	Warnings []string
 	// Bridged is set if a Service has an interim target or selector, to keep reaching the old pods during a rollout.
 	Bridged bool

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -31,11 +32,12 @@ func (r *Reporter) announceWarnings(app *v1alpha1.Application, mem *Memory, chil
 	// Each warning gets an equal share of the note, so that a long one hides no other.
 	const separator = "; "
 	start := "The API server warns about " + child.Describe() + ": "
-	share := (maxNote-len(start))/len(child.Warnings) - len(separator)
+	end := fmt.Sprintf(" (generation %d)", app.Generation) // the plugin's wait command finds the Events of a release by this ending
+	share := (maxNote-len(start)-len(end))/len(child.Warnings) - len(separator)
 	var warnings []string
 	for _, warning := range child.Warnings {
 		warnings = append(warnings, printable.Line(warning, share))
 	}
 	r.Recorder.Eventf(app, fieldsOf(app, child.Kind, nil), corev1.EventTypeWarning,
-		v1alpha1.ReasonApplyWarning, actionReconcile, "%s", start+strings.Join(warnings, separator))
+		v1alpha1.ReasonApplyWarning, actionReconcile, "%s", start+strings.Join(warnings, separator)+end)
 }

@@ -23,7 +23,7 @@ func TestWarningsAreRepeatedOncePerGenerationAsBoundedText(t *testing.T) {
 		t.Fatalf("got %d Events for two generations", count)
 	}
 	note := strings.TrimPrefix(<-recorder.Events, "Warning ApplyWarning ")
-	if len(note) > 1024 || strings.ContainsAny(note, "\x1b\n") || !strings.HasSuffix(note, "last") {
+	if len(note) > 1024 || strings.ContainsAny(note, "\x1b\n") || !strings.HasSuffix(note, "last (generation 4)") {
 		t.Errorf("got the note %q", note)
 	}
 }

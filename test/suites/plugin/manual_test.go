@@ -14,12 +14,13 @@ import (
 
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/manual"
+	"mycompany.io/application-operator/test/support/podlives"
 )
 
 var _ = Describe("The commands of the manual print the output that it shows", withControllers, func() {
 	const (
 		working = "{image: 'shop:1.0', replicas: 2}"
-		broken  = "{image: '" + cluster.BrokenImage + ":2', replicas: 2, progressDeadlineSeconds: %d}"
+		broken  = "{image: '" + cluster.BrokenImage + ":2', replicas: 2}"
 	)
 	// Each of these prepares the cluster, and returns the content of app.yaml.
 	nothing := func(context.Context) string { return "" }
@@ -53,7 +54,7 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 	}
 	failingRelease := func(ctx context.Context) string {
 		releaseWorkingRevision(ctx, working)
-		applySpec(ctx, fmt.Sprintf(broken, 600))
+		applySpec(ctx, broken)
 		return ""
 	}
 	editedChart := func(ctx context.Context) string {
@@ -80,10 +81,22 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 		Entry("the plugin's README", "cmd/kubectl-application/README.md", "# kubectl application", sharedCount),
 		Entry("Conflicts", "deploy/docs/conflicts.md", "# Conflicts", hotfix),
 		Entry("the preview of a release", "deploy/docs/release.md", "# Release", nextRelease("{image: 'shop:1.1', replicas: 2}")),
-		Entry("the job that rolls back", "deploy/docs/release.md", "### When wait rolls back", nextRelease(fmt.Sprintf(broken, 3))),
 		Entry("Troubleshooting", "deploy/docs/troubleshooting.md", "# Troubleshooting", failingRelease),
 		Entry("the check of a Helm upgrade", "deploy/docs/helm-upgrade.md", "# Check a Helm upgrade", editedChart),
 	)
+
+	It("in the job that rolls back a crash", func(ctx SpecContext) {
+		commands, err := manual.Commands("deploy/docs/release.md", "### When wait rolls back")
+		Expect(err).NotTo(HaveOccurred())
+		startPodDriver(ctx)
+		image := podlives.Crash.Image("2")
+		file := writeFile(nextRelease("{image: '" + image + "', replicas: 2}")(ctx))
+		_, kubeconfig := serveLogs(logText("starting shop 1.1\nfatal: DATABASE_URL is not set\n"))
+		job := commands[0]
+		job.Script = strings.ReplaceAll(strings.TrimSpace(job.Script), "app.yaml", file) + " " + kubeconfig
+		job.Shown = strings.ReplaceAll(job.Shown, "shop:1.1", image)
+		expectShownOutput(ctx, ".", job)
+	})
 
 	// The journey in the e2e suite runs the whole section.
 	It("in the two lists of the section Override a hotfix", func(ctx SpecContext) {

@@ -109,6 +109,15 @@ func (f *Factory) Client() (*kube.Client, error) {
 	return kube.NewClient(kubernetes, namespace, f.Target("").Flags, f.Config.ToDiscoveryClient), nil
 }
 
+// Logs returns a reader of containers' logs that uses the user's credentials.
+func (f *Factory) Logs() (*kube.Logs, error) {
+	config, err := f.restConfig()
+	if err != nil {
+		return nil, err
+	}
+	return kube.NewLogs(config)
+}
+
 func (f *Factory) restConfig() (*rest.Config, error) {
 	config, err := f.Config.ToRESTConfig()
 	if err != nil {

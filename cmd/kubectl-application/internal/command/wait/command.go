@@ -39,6 +39,7 @@ type options struct {
 	allowUnreachable  bool
 	requirePods       bool
 	rollbackOnFailure bool
+	logs              bool
 	stableFor         time.Duration
 	// isStableForDefault is set if --stable-for was not given.
 	isStableForDefault bool
@@ -108,6 +109,8 @@ With --rollback-on-failure, the command also keeps watching when another field m
 	cmd.Flags().BoolVar(&o.requirePods, "require-pods", false, "Fail if an Application is scaled to zero, because no pod then tests the release.")
 	cmd.Flags().BoolVar(&o.rollbackOnFailure, "rollback-on-failure", false,
 		"If the pods of the release fail or time out, roll back, wait up to --timeout again for the old pods, and exit with 1.")
+	cmd.Flags().BoolVar(&o.logs, "logs", false,
+		"With a failure, print the last 30 lines of the failing container's log. Needs get on pods/log. A log can contain secrets.")
 	cmd.Flags().DurationVar(&o.stableFor, stableForFlag, 0,
 		"How long the new pods must have been ready without a restart. Default with --rollback-on-failure: 1m, or up to 5m for a liveness probe or a slow readiness probe; otherwise 0.")
 	cli.CompleteNothing(cmd, stableForFlag)

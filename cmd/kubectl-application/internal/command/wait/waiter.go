@@ -154,6 +154,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		t.Print(v, nil)
 		t.Warn(v.Warning)
 		warnOfRemovedPorts(ctx, t, r.state)
+		w.warnOfLeftovers(t, r.state)
 		w.succeeded(t, v)
 		return true
 	case v.Outcome == rollout.Pending && !timedOut:
@@ -164,30 +165,21 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		v = v.TimedOut(w.timeout)
 	}
 	t.Failure(v, pods)
-	printPodEvent(ctx, t, r.state)
+	hasUnprintedLog := w.printEvidence(ctx, t, r.state, now)
 	t.Warn(v.Warning)
 	warnOfRemovedPorts(ctx, t, r.state)
+	w.warnOfLeftovers(t, r.state)
 	if t.Restoring == 0 {
 		w.total.Failed++
 		if w.rollbackOnFailure && w.rollBack(ctx, t, r.state, v, now) {
+			if hasUnprintedLog && w.isNew("logs") {
+				t.SuggestLogs()
+			}
 			return false
 		}
 	}
 	t.Next(w.factory.Target(t.Namespace), v)
 	return true
-}
-
-// printPodEvent prints why a pod is still being created, because a rollback deletes that pod. The state may be nil.
-func printPodEvent(ctx context.Context, t *target, s *state.State) {
-	if s == nil {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
-	s.ReadPodEvents(ctx, t.client)
-	for pod, event := range s.PodEvents {
-		t.PodEvent(pod, event)
-	}
 }
 
 // warnOfRemovedPorts prints the references to container ports that a release has removed. The state may be nil.

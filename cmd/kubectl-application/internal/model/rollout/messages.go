@@ -12,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // success returns the verdict for a release that has rolled out. Its message names anything that was not verified.
@@ -66,6 +67,16 @@ func diagnoses(message, name string) []string {
 	return slices.DeleteFunc(strings.Split(message, ". "), func(sentence string) bool {
 		return strings.HasPrefix(sentence, podhealth.Sentence(name, ""))
 	})
+}
+
+// withoutDiagnosis removes the operator's sentences about unavailable pods from a message. The pods themselves are more recent.
+func withoutDiagnosis(message string, app *v1alpha1.Application) string {
+	ready := state.CurrentCondition(app, v1alpha1.ConditionReady)
+	if ready == nil || !strings.HasPrefix(ready.Message, podhealth.PhrasePodsUnavailable) {
+		return message
+	}
+	diagnosis, _, _ := strings.Cut(ready.Message, ". "+podhealth.Sentence(app.Name, ""))
+	return strings.NewReplacer(". "+diagnosis, "", diagnosis+". ", "").Replace(message)
 }
 
 func counts(d *appsv1.Deployment) string {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -28,6 +29,8 @@ type Tracker struct {
 	restarts  restartCounts
 	histories podHistories
 	advance   advance
+	// suspects is the result of Suspects.
+	suspects []*corev1.Pod
 	// startFailure outlasts the pods, for the verdict at zero replicas.
 	startFailure startFailure
 	// watched are the pods that have to stay up. It is nil until the release has rolled out, and empty after an eviction.
@@ -61,6 +64,7 @@ func (t *Tracker) Pin(s *state.State) {
 // Judge decides whether the release has succeeded, has failed, or is still in progress, and returns the failures of its
 // pods. The state is nil if the Application no longer exists. The caller applies the timeout.
 func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
+	t.suspects = nil
 	if s == nil {
 		return judge(t.Release, observation{}), nil
 	}
@@ -106,5 +110,9 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	if v.Outcome == Succeeded || s.App.Spec.Image != t.Image {
 		return v, nil
 	}
+	if !o.podsUnknown && isApplied(s) {
+		v.Message = withoutDiagnosis(v.Message, s.App)
+	}
+	t.suspects = t.suspectsAmong(active, v, now)
 	return v, podFailures(s.PodCauses(pods, now))
 }

@@ -22,20 +22,26 @@ type PodCause struct {
 	Pod *corev1.Pod
 }
 
+// CauseOf returns the most specific finding about a pod. Without a summary, that is the pod's current state.
+func CauseOf(pod *corev1.Pod, now time.Time) PodCause {
+	return PodCause{slices.MaxFunc(podhealth.Inspect(pod, now), podhealth.Compare), pod}
+}
+
 // PodCauses returns the causes for those of the given pods that have a problem, the most specific first. Pods that have
 // ended count only if replicas are missing and no other pod explains that.
 func (s *State) PodCauses(pods []*corev1.Pod, now time.Time) []PodCause {
 	var active, ended []PodCause
 	for _, pod := range pods {
-		f := slices.MaxFunc(podhealth.Inspect(pod, now), podhealth.Compare) // without a summary, it is the pod's current state
+		f := CauseOf(pod, now).Finding
 		hasFailureReason := f.Failing && f.Reason != ""
 		isCertain := hasFailureReason || f.Exit != nil
+		isStuckInCreation := s.PodEvents[pod.Name] != "" && isBeingCreated(pod)
 		switch {
 		case podhealth.HasEnded(pod):
 			if f.Summary != "" {
 				ended = append(ended, PodCause{f, pod})
 			}
-		case isCertain, s.PodEvents[pod.Name] != "", f.Summary != "" && now.Sub(unreadySince(pod)) >= startGrace:
+		case isCertain, isStuckInCreation, f.Summary != "" && now.Sub(unreadySince(pod)) >= startGrace:
 			active = append(active, PodCause{f, pod})
 		}
 	}

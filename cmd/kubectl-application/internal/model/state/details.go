@@ -35,7 +35,7 @@ func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
 	// The Services depend on the ReplicaSets, and the pod Events on the pods.
 	podsErr := s.ReadPods(ctx, c)
 	s.ReadServices(ctx, c)
-	s.ReadPodEvents(ctx, c)
+	s.ReadPodEvents(ctx, c, s.troubledPods())
 
 	running.Wait()
 	return errors.Join(podsErr, eventsErr)
@@ -57,39 +57,6 @@ func (s *State) readAutoscaler(ctx context.Context, c *kube.Client) {
 		}
 		return nil
 	}, client.InNamespace(c.Namespace))
-}
-
-// maxPodEventLists bounds the requests of ReadPodEvents.
-const maxPodEventLists = 3
-
-// ReadPodEvents reads the newest warning of one pod that is still being created. Only that Event names a missing
-// volume, for example. Without the permission to list Events, it finds none.
-func (s *State) ReadPodEvents(ctx context.Context, c *kube.Client) {
-	lists := 0
-	for i := range s.Pods {
-		pod := &s.Pods[i]
-		reason := OfPod(pod).Reason
-		isBeingCreated := reason == "ContainerCreating" || reason == "PodInitializing"
-		if !isBeingCreated || pod.DeletionTimestamp != nil {
-			continue
-		}
-		events := &corev1.EventList{}
-		if c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}) != nil {
-			return
-		}
-		warnings := slices.DeleteFunc(events.Items, func(e corev1.Event) bool {
-			return e.Type != corev1.EventTypeWarning || e.Reason == "FailedScheduling"
-		})
-		if len(warnings) > 0 {
-			newest := slices.MaxFunc(warnings, func(a, b corev1.Event) int { return LastSeen(&a).Compare(LastSeen(&b)) })
-			s.PodEvents = map[string]string{pod.Name: newest.Reason + ": " + newest.Message}
-			return
-		}
-		lists++
-		if lists == maxPodEventLists {
-			return
-		}
-	}
 }
 
 // LastSeen returns the time of an Event's last occurrence, whichever API has written the Event.

@@ -46,7 +46,7 @@ type State struct {
 	PodsReadAt time.Time
 	// ReplicaSetsErr and PodsErr are set if the respective list failed.
 	ReplicaSetsErr, PodsErr error
-	// PodEvents maps the name of a pod that is still being created to its last warning. Endpoints counts the Service's
+	// PodEvents maps the name of a pod to the warning that explains its problem. Endpoints counts the Service's
 	// endpoints. Both are nil until they are read.
 	PodEvents map[string]string
 	Endpoints *Endpoints

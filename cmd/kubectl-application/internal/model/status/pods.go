@@ -47,12 +47,15 @@ func podProblems(s *state.State) []PodProblem {
 		if at < 0 {
 			at = len(all)
 			all = append(all, PodProblem{
-				Reason: reason, Message: podMessage(c, s.PodEvents[c.Pod.Name]), Pod: c.Pod.Name, Cause: c.Summary, logs: logsOf(c),
+				Reason: reason, Message: podMessage(c, ""), Pod: c.Pod.Name, Cause: c.Summary, logs: logsOf(c),
 				node: c.Pod.Spec.NodeName,
 			})
 			if c.Container != nil && cmp.Or(c.Container.State.Terminated, c.Container.LastTerminationState.Terminated) != nil {
 				all[at].Container = c.Container.Name
 			}
+		}
+		if event := s.PodEvents[c.Pod.Name]; event != "" {
+			all[at].Message = podMessage(c, event)
 		}
 		all[at].Count++
 	}
@@ -62,7 +65,10 @@ func podProblems(s *state.State) []PodProblem {
 // podMessage returns the text that follows the reason of a pod. The summary is left out if it only restates the reason,
 // and Kubernetes has the details.
 func podMessage(c state.PodCause, event string) string {
-	switch detail := cmp.Or(c.Message, event); {
+	detail := cmp.Or(c.Message, event)
+	switch {
+	case c.Exit != nil && event != "":
+		return c.Summary + ". " + event
 	case detail == "", c.Exit != nil: // the kubelet's message is only about the back-off
 		return c.Summary
 	case c.Summary == "", strings.Contains(c.Summary, "("+c.Reason+")"):

@@ -36,6 +36,12 @@ func restartWarnings(target shell.Target, s *state.State) []Warning {
 	if c.Summary != "" {
 		w.Message += ": " + c.Summary
 	}
+	hasEvent := func(other state.PodCause) bool {
+		return other.Summary == c.Summary && s.PodEvents[other.Pod.Name] != ""
+	}
+	if n := slices.IndexFunc(restarted, hasEvent); n >= 0 {
+		w.Message += ". " + s.PodEvents[restarted[n].Pod.Name]
+	}
 	w.Message += "."
 	if len(restarted) > 1 {
 		w.Message += fmt.Sprintf(" In all, %d ready containers have restarted recently.", len(restarted))

@@ -47,20 +47,28 @@ func warnings(target shell.Target, s *state.State, conflicting []conflicts.Confl
 				Remedy:  Next{Why: "see its state", Command: target.Kubectl("describe", child.Reference())},
 			})
 		}
-		parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
-			return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool {
-				return c.Object == child.Object && managedfields.IsWithin(c.Path, part)
-			})
-		})
-		if len(parts) > 0 && !s.HasUnknownFields {
-			all = append(all, Warning{
-				Reason:  "LeftoverFields",
-				Message: fmt.Sprintf("%s has fields that are not in the spec, and that no release removes: %s.", child.Reference(), listPaths(parts)),
-				Remedy:  Next{Why: "add these fields to the spec or, if they are not needed, remove them", Command: conflicts.RemoveCommand(target, child, parts)},
-			})
+		if w := Leftovers(target, s, child, conflicting); w != nil {
+			all = append(all, *w)
 		}
 	}
 	return all
+}
+
+// Leftovers warns about the fields of a child that are not in the spec and that no controller manages. It returns nil if there are none.
+func Leftovers(target shell.Target, s *state.State, child *children.Child, conflicting []conflicts.Conflict) *Warning {
+	parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
+		return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool {
+			return c.Object == child.Object && managedfields.IsWithin(c.Path, part)
+		})
+	})
+	if len(parts) == 0 || s.HasUnknownFields {
+		return nil
+	}
+	return &Warning{
+		Reason:  "LeftoverFields",
+		Message: fmt.Sprintf("%s has fields that are not in the spec, and that no release removes: %s.", child.Reference(), listPaths(parts)),
+		Remedy:  Next{Why: "add these fields to the spec or, if they are not needed, remove them", Command: conflicts.RemoveCommand(target, child, parts)},
+	}
 }
 
 // portWarnings warns about references to ports that the pods lack.

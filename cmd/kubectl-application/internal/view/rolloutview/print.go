@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -21,6 +23,25 @@ type Progress struct {
 	// last is the previous progress message, and printed holds the keys of the pod failures that were printed.
 	last    string
 	printed []string
+	// inProgress and inFailure hold the advice that each part of the output has given.
+	inProgress, inFailure sentences
+}
+
+// sentences are the sentences that have been printed.
+type sentences []string
+
+// withoutRepeats returns the first sentence of a message, and those of the others that are new. The phases of a crash loop
+// differ in their first sentence, but have the same advice.
+func (s *sentences) withoutRepeats(message string) string {
+	all := strings.Split(message, ". ")
+	shown := []string{all[0]}
+	for _, sentence := range all[1:] {
+		if !slices.Contains(*s, sentence) {
+			*s = append(*s, sentence)
+			shown = append(shown, sentence)
+		}
+	}
+	return strings.Join(shown, ". ")
 }
 
 // String returns "Application NAMESPACE/NAME", escaped for messages.
@@ -32,12 +53,12 @@ func (p *Progress) String() string {
 func (p *Progress) Print(v rollout.Verdict, pods []rollout.PodFailure) {
 	if v.Message != p.last {
 		p.last = v.Message
-		fmt.Fprintf(p.Out, "%s: %s\n", p, printable.Text(v.Message))
+		fmt.Fprintf(p.Out, "%s: %s\n", p, asText(p.inProgress.withoutRepeats(v.Message)))
 	}
 	for _, pod := range pods {
 		if !slices.Contains(p.printed, pod.Key) {
 			p.printed = append(p.printed, pod.Key)
-			fmt.Fprintf(p.Out, "%s: %s\n", p, printable.Text(pod.Message))
+			fmt.Fprintf(p.Out, "%s: %s\n", p, asText(p.inProgress.withoutRepeats(pod.Message)))
 		}
 	}
 }
@@ -47,7 +68,12 @@ func (p *Progress) Warn(warning string) {
 	if warning == "" {
 		return
 	}
-	fmt.Fprintf(p.ErrOut, "Warning: %s: %s.\n", p, printable.Text(warning))
+	fmt.Fprintf(p.ErrOut, "Warning: %s: %s.\n", p, asText(warning))
+}
+
+// WarnWithRemedy prints a warning of the status command, with the command that ends it.
+func (p *Progress) WarnWithRemedy(w *status.Warning) {
+	fmt.Fprintf(p.ErrOut, "Warning: %s: %s You can %s:\n  %s\n", p, asText(w.Message), w.Remedy.Why, w.Remedy.Command)
 }
 
 // Failure prints the cause of a failed rollout, and the current pod failures.
@@ -56,15 +82,15 @@ func (p *Progress) Failure(v rollout.Verdict, pods []rollout.PodFailure) {
 	if p.Restoring > 0 {
 		result = fmt.Sprintf("was rolled back to revision %d, which has not rolled out either", p.Restoring)
 	}
-	fmt.Fprintf(p.ErrOut, "error: %s %s: %s\n", p, result, printable.Text(v.Message))
+	fmt.Fprintf(p.ErrOut, "error: %s %s: %s\n", p, result, asText(p.inFailure.withoutRepeats(v.Message)))
 	for _, pod := range pods {
-		fmt.Fprintln(p.ErrOut, printable.Text(pod.Message))
+		fmt.Fprintln(p.ErrOut, asText(p.inFailure.withoutRepeats(pod.Message)))
 	}
 }
 
 // PodEvent prints a Warning Event of a pod.
 func (p *Progress) PodEvent(pod, event string) {
-	fmt.Fprintf(p.ErrOut, "pod %s has the Event %s\n", printable.Text(pod), printable.Text(event))
+	fmt.Fprintf(p.ErrOut, "pod %s has the Event %s\n", printable.Text(pod), asText(event))
 }
 
 // Unknown prints why the Application cannot be judged.

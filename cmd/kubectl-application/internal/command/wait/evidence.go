@@ -1,0 +1,91 @@
+package wait
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+)
+
+// evidenceTimeout bounds the read of the Events and that of the log, because the rollback waits for them.
+const evidenceTimeout = 5 * time.Second
+
+// printEvidence prints the Events and, with --logs, the log that explain a failure, because a rollback deletes the pods.
+// The state may be nil.
+func (w *waiter) printEvidence(ctx context.Context, t *target, s *state.State, now time.Time) (hasUnprintedLog bool) {
+	if s == nil {
+		return false
+	}
+	printEvents(ctx, t, s)
+	run := t.tracker.FailedRun(s.App, now)
+	if run == nil {
+		return false
+	}
+	if !w.logs {
+		return true
+	}
+	if err := w.printLog(ctx, t, *run); err != nil {
+		t.LogUnreadable(run.Pod, run.Container, err)
+	}
+	return false
+}
+
+func printEvents(ctx context.Context, t *target, s *state.State) {
+	ctx, cancel := context.WithTimeout(ctx, evidenceTimeout)
+	defer cancel()
+	s.ReadPodEvents(ctx, t.client, t.tracker.Suspects())
+	for _, pod := range slices.Sorted(maps.Keys(s.PodEvents)) {
+		t.PodEvent(pod, s.PodEvents[pod])
+	}
+	_ = s.ReadEvents(ctx, t.client) // the permission to list Events is optional
+	for _, warning := range t.tracker.ApplyWarnings(s) {
+		t.Warn(warning)
+	}
+}
+
+func (w *waiter) printLog(ctx context.Context, t *target, run kube.ContainerRun) error {
+	ctx, cancel := context.WithTimeout(ctx, evidenceTimeout)
+	defer cancel()
+	logs, err := w.factory.Logs()
+	if err != nil {
+		return err
+	}
+	lines, isCut, err := logs.Tail(ctx, t.Namespace, run)
+	if err != nil {
+		return err
+	}
+	t.Log(run.Pod, run.Container, lines, isCut)
+	return nil
+}
+
+// warnOfLeftovers prints the fields that the children have besides those of the applied spec, such as a patched command.
+// The state may be nil.
+func (w *waiter) warnOfLeftovers(t *target, s *state.State) {
+	if s == nil || !slices.ContainsFunc(s.Children, func(child *children.Child) bool { return len(child.Leftovers()) > 0 }) {
+		return
+	}
+	synced := state.CurrentCondition(s.App, v1alpha1.ConditionSynced)
+	if synced == nil || synced.Status != metav1.ConditionTrue {
+		return
+	}
+	conflicting, err := conflicts.Of(s)
+	if err != nil {
+		t.Warn("cannot check for fields that are not in the spec: " + err.Error())
+		return
+	}
+	for _, child := range s.Children {
+		warning := status.Leftovers(w.factory.Target(t.Namespace), s, child, conflicting)
+		if warning != nil && w.isNew(t.String()+warning.Message) {
+			t.WarnWithRemedy(warning)
+		}
+	}
+}

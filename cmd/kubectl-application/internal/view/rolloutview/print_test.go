@@ -1,0 +1,45 @@
+package rolloutview
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
+)
+
+func TestLogLinesActOnNeitherTerminalNorRunner(t *testing.T) {
+	active := regexp.MustCompile(`(?im)^\s*::|##\[|##vso\[|[\x00-\x09\x0b-\x1f\x{85}\x{2028}]`)
+	for name, line := range map[string]string{
+		"a command of GitHub":      "  ::add-mask::x",
+		"a carriage return":        "a\r::error::x",
+		"other line breaks":        "a\u0085b\u2028c",
+		"an older command":         "a ##[error]x ###[group] ####[x",
+		"a command of Azure":       "a ##vso[task.complete]x ##VSO[task.complete]",
+		"an escape sequence":       "\x1b[2J",
+		"a line that does not end": strings.Repeat("\x00", 1<<20),
+	} {
+		var out strings.Builder
+		p := &Progress{ErrOut: &out}
+		p.Log("web-1", "app", []string{line, "# [ok] a::b"}, false)
+		p.PodEvent("web-1", printable.Bound(line, 100))
+		if got := out.String(); active.MatchString(got) || len(got) > 2000 || !strings.Contains(got, "\n| # [ok] a::b\n") {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestAdviceIsGivenOnceWhenFoundAndOnceInTheFailure(t *testing.T) {
+	var out strings.Builder
+	p := &Progress{Out: &out, ErrOut: &out}
+	var failures []rollout.PodFailure
+	for _, phase := range []string{"has exited once", "runs again", "keeps exiting"} {
+		failures = append(failures, rollout.PodFailure{Key: phase, Message: "container app " + phase + ". Read its log"})
+		p.Print(rollout.Verdict{Message: "waiting"}, failures)
+	}
+	p.Failure(rollout.Verdict{Message: "timed out"}, failures)
+	if got := out.String(); strings.Count(got, "Read its log") != 2 || strings.Count(got, "keeps exiting") != 2 {
+		t.Errorf("got:\n%s", got)
+	}
+}
