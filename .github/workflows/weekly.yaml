@@ -24,6 +24,7 @@ jobs:
         - test-matrix MINORS=1.34
         - test-matrix MINORS=1.35
         - test-matrix MINORS=1.36
+        - test-matrix MINORS=1.38
         - test-envtest SSA_SEEDS=50
         - test-envtest SSA_LAG_SEEDS=50
         - test-stories STORIES=plugin ROLLBACK_SEEDS=1-200

@@ -166,8 +166,8 @@ test-conflicts: $(ASSETS) ## Compare the plugin's predictions with CONFLICTS_SEE
 	CONFLICTS_SEEDS=$(or $(CONFLICTS_SEEDS),500) $(call go-test,-C test/suites/gitops,-count=1 -v -run=TestPredictions .)
 
 # The supported Kubernetes minor versions, other than the one of bin/controlplane. The kubectl of each version is also
-# tested against the newest API server.
-MINORS ?= 1.34 1.35 1.36
+# tested against the API server of bin/controlplane.
+MINORS ?= 1.34 1.35 1.36 1.38
 .PHONY: test-matrix
 test-matrix: controlplane $(TOOLS)/ginkgo ## Run the e2e, integration and plugin suites on each Kubernetes version in MINORS; takes half an hour for each
 	@failed=; for minor in $(MINORS); do \

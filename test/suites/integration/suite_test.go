@@ -44,6 +44,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 		APIServerArgs: []string{
 			suite.EnforceOwnerReferences,
 			"--service-cluster-ip-range=10.96.0.0/16,fd00:10:96::/112", // allows dual-stack Services
+			"--feature-gates=ContainerStopSignals=false",               // makes the API server drop a field; 1.38 turns the gate on
 		},
 		Shipped: true, // the faults and production suites use the race detector
 	})

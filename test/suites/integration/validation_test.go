@@ -106,7 +106,6 @@ var invalidSpecs = []invalidSpec{
 		"spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"},
 	{"portName is invalid", "port: 80, portName: 80-", "spec.portName must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"},
 	{"containerName is invalid", "containerName: App", "spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"},
-	{"the selector's matchLabels is empty", "selector: {matchLabels: {}}", "spec.selector.matchLabels in body should have at least 1 properties"},
 	{"the selector has no matchLabels", "selector: {matchExpressions: [{key: a, operator: Exists}]}", "spec.selector.matchLabels: Required value"},
 	{"the selector has an invalid label value", "selector: {matchLabels: {a: 'b c'}}", "spec.selector.matchLabels.a in body should match"},
 	{"service is set without expose", "service: {metadata: {annotations: {a: b}}}",
@@ -178,9 +177,15 @@ var _ = Describe("An Application", suite.Core, func() {
 		}
 	})
 
+	// Kubernetes 1.38 has reworded the errors about a minimum size, so these two specs accept both wordings.
+	It("is rejected when its selector has no label", func(ctx SpecContext) {
+		expectRejected(ctx, web, "{image: registry.example/web:1, selector: {matchLabels: {}}}",
+			"spec.selector.matchLabels in body should have at least 1 properties", "spec.selector.matchLabels: Too few")
+	})
+
 	It("is rejected when its image is missing, empty or padded with white space", func(ctx SpecContext) {
 		expectRejected(ctx, web, "{replicas: 1}", "spec.image: Required value")
-		expectRejected(ctx, web, `{image: ""}`, "spec.image in body should be at least 1 chars long")
+		expectRejected(ctx, web, `{image: ""}`, "spec.image in body should be at least 1 chars long", "spec.image: Too short")
 		expectRejected(ctx, web, `{image: " registry.example/web:1"}`, badImage)
 		expectRejected(ctx, web, `{image: "registry.example/web:1 "}`, badImage)
 	})

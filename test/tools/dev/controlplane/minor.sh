@@ -1,5 +1,6 @@
 #!/bin/sh
 # Builds the control plane for the latest patch of another Kubernetes minor version, and prints its folder: minor.sh 1.36
+# If that version has no final release, it takes the newest release candidate.
 # Only the Kubernetes components are rebuilt. etcd and kwok come from the default build.
 set -eu
 cd "$(dirname "$0")"
@@ -8,11 +9,23 @@ go=${GO:-go}
 bin=$PWD/../../../../bin
 module=$bin/matrix/$minor
 
-version=$($go list -m -versions k8s.io/kubernetes | tr ' ' '\n' | grep "^v$minor\.[0-9]*\$" | tail -n 1)
-[ -n "$version" ] || {
-	echo "there is no Kubernetes $minor" >&2
-	exit 1
-}
+# A version that needs a newer Go than the product gets its own toolchain, which Go downloads.
+case $minor in
+1.38) export GOTOOLCHAIN=go1.27.5 ;;
+esac
+
+versions=$($go list -m -versions k8s.io/kubernetes)
+newest() { echo "$versions" | tr ' ' '\n' | grep "^v$minor\.$1\$" | tail -n 1; }
+version=$(newest '[0-9]*')
+if [ -z "$version" ]; then
+	version=$(newest '0-rc\.[0-9]*')
+	[ -n "$version" ] || {
+		echo "there is no Kubernetes $minor" >&2
+		exit 1
+	}
+	echo "Kubernetes $minor has no final release: using the release candidate $version" >&2
+fi
+upstream=$($go list -m -f '{{.GoMod}}' "k8s.io/kubernetes@$version")
 rm -rf "$module" && mkdir -p "$module"
 cp -R main.go kubernetes.go kubectl multicall build "$module"
 
@@ -21,7 +34,7 @@ cd "$module"
 	sed -n '/^module/p; /^go /p; /^godebug/p' "$OLDPWD/go.mod"
 	echo "require k8s.io/kubernetes $version"
 	# Kubernetes' go.mod replaces its staging modules with local folders, so pin each one to its published version.
-	sed -n "s|^[[:space:]]*\(k8s.io/[a-z-]*\) => .*|replace \1 => \1 v0${version#v1}|p" "$($go mod download -json "k8s.io/kubernetes@$version" | sed -n 's/.*"GoMod": "\(.*\)".*/\1/p')"
+	sed -n "s|^[[:space:]]*\(k8s.io/[a-z-]*\) => .*|replace \1 => \1 v0${version#v1}|p" "$upstream"
 } >go.mod
 GOFLAGS="${GOFLAGS:-} -mod=mod" $go list -deps . ./kubectl >/dev/null
 $go run ./build --kubernetes-only --output "$bin/controlplane-$minor" >&2
