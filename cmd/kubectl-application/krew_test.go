@@ -92,13 +92,17 @@ func TestKrewManifestIsValid(t *testing.T) {
 	}
 }
 
-func TestKrewManifestHasTheChecksumsOfTheRelease(t *testing.T) {
+func TestKrewFolderHasTheArchivesAndChecksumsOfTheRelease(t *testing.T) {
 	root := t.TempDir()
 	krew := filepath.Join(root, "deploy", "krew")
 	const checksums = "1111  kubectl-application_v1.2.3_linux_amd64.tar.gz\n2222  kubectl-application_v1.2.3_windows_amd64.zip\n"
 	err := errors.Join(
 		os.CopyFS(krew, os.DirFS(filepath.Join("..", "..", "deploy", "krew"))),
-		os.CopyFS(root, fstest.MapFS{"dist/checksums.txt": {Data: []byte(checksums)}}),
+		os.CopyFS(root, fstest.MapFS{
+			"dist/checksums.txt": {Data: []byte(checksums)},
+			"dist/kubectl-application_v1.2.3_linux_amd64.tar.gz": {},
+			"dist/kubectl-application_v1.2.3_windows_amd64.zip":  {},
+		}),
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -116,6 +120,9 @@ func TestKrewManifestHasTheChecksumsOfTheRelease(t *testing.T) {
 	manifest, err := os.ReadFile(filepath.Join(root, "bin", "krew", "application.yaml"))
 	if err != nil || !strings.Contains(string(manifest), `sha256: "1111"`) || !strings.Contains(string(manifest), `sha256: "2222"`) {
 		t.Errorf("got the error %v and:\n%s", err, manifest)
+	}
+	if archives, _ := filepath.Glob(filepath.Join(root, "bin", "krew", "kubectl-application_*")); len(archives) != 2 {
+		t.Errorf("got the archives %q", archives)
 	}
 	if run("v1.2.4") == nil {
 		t.Error("the script has used the checksums of another version")

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the plugin for every platform of the manifest, packs the same archives as `make release`, and writes their
-# manifest, all into bin/krew. If dist/checksums.txt lists an archive, the manifest gets that checksum and nothing is
+# manifest, all into bin/krew. If dist/checksums.txt lists an archive, it is copied from there with its checksum and not
 # built, because a second build can differ from the published one.
 #
 #	VERSION=v1.2.3 URL=https://downloads.example.com/v1.2.3 HOMEPAGE=https://example.com deploy/krew/package.sh
@@ -53,6 +53,9 @@ for platform in $all; do
 		archive=$output/$(basename "$folder"/release/*)
 		mv "$folder"/release/* "$archive"
 		sum=$(checksum "$archive")
+	else
+		# The checksums suffice for the manifest, so an archive that is already published may be missing.
+		cp "dist/kubectl-application_${VERSION}_$platform".* "$output" || echo "krew: $output lacks the archive for $platform" >&2
 	fi
 	sed "s|<sha256_$platform>|$sum|" "$output/application.yaml" >"$folder/manifest"
 	mv "$folder/manifest" "$output/application.yaml"
