@@ -21,6 +21,17 @@ nodeSelector:
   kubernetes.io/os: linux
 tolerations: []
 affinity: {}
+priorityClassName: ""
+# Extra labels and annotations of the pods. The two labels of the Deployment's selector cannot be overridden.
+podLabels: {}
+podAnnotations: {}
+# On OpenShift, set runAsUser and runAsGroup to null, so that the cluster chooses them.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 65532
+  runAsGroup: 65532
+  seccompProfile:
+    type: RuntimeDefault
 
 # Namespaces to watch; empty: all. The operator gets permissions only in these namespaces.
 watchNamespaces: []

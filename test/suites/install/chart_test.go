@@ -8,6 +8,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/test/support/harness"
@@ -18,7 +19,8 @@ func chartSpecs(s *site) {
 
 	It("passes Helm's linter, and rejects unknown or invalid values", func(ctx SpecContext) {
 		Expect(s.run(ctx, "helm lint --strict deploy/chart")).To(Succeed())
-		for _, values := range []string{"replica=2", "replicas=two", "guard=deny", "webhook.enabled=yes", "watchNamespaces={a/b}", "image.name=x"} {
+		for _, values := range []string{"replica=2", "replicas=two", "guard=deny", "webhook.enabled=yes", "watchNamespaces={a/b}", "image.name=x",
+			"podLabels.a.b=c", "podSecurityContext.runAsUser=root"} {
 			Expect(s.run(ctx, template+" --set '"+values+"'")).NotTo(Succeed(), values)
 		}
 	})
@@ -105,11 +107,15 @@ func chartSpecs(s *site) {
 
 	It("can be installed, upgraded, replaced by kustomize and back, and uninstalled", func(ctx SpecContext) {
 		commands, upgrade := section("With Helm"), strings.TrimSpace(section("Upgrade with Helm")[0])
-		Expect(s.run(ctx, commands[0])).To(Succeed())
+		Expect(s.run(ctx, strings.TrimSpace(commands[0])+podValues)).To(Succeed())
+		expectPodValues(s.operator(ctx))
 		s.startWithApplications(ctx)
 		before, installed := s.children(ctx), s.operator(ctx)
 
-		By("upgrading the release")
+		By("upgrading the release with its own values")
+		Expect(s.run(ctx, "helm upgrade application-operator deploy/chart --reuse-values --set replicas=1 --namespace "+harness.OperatorNamespace)).To(Succeed())
+		expectPodValues(s.operator(ctx))
+		By("upgrading the release with new values")
 		Expect(s.run(ctx, upgrade+" --set replicas=3")).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 		By("moving to kustomize")
@@ -128,6 +134,25 @@ func chartSpecs(s *site) {
 		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-delete --namespace shop")).To(Succeed())
 		Expect(s.children(ctx)).To(Equal(before))
 	})
+}
+
+// podValues are the flags of Helm for a cluster with pod policies. One of them tries to override a label of the selector.
+const podValues = ` --set priorityClassName=system-cluster-critical,podSecurityContext.runAsUser=null,podSecurityContext.runAsGroup=null` +
+	` --set-json 'podLabels={"mesh": "false", "empty": "", "app.kubernetes.io/name": "other", "app.kubernetes.io/part-of": "platform"}'` +
+	` --set-string podAnnotations.port=8080`
+
+func expectPodValues(deployment *appsv1.Deployment) {
+	GinkgoHelper()
+	pod := deployment.Spec.Template
+	Expect(pod.Labels).To(Equal(map[string]string{
+		"mesh": "false", "empty": "", "app.kubernetes.io/part-of": "platform",
+		"app.kubernetes.io/name": "application-operator", "app.kubernetes.io/component": "manager",
+	}))
+	Expect(pod.Annotations).To(Equal(map[string]string{"port": "8080", "kubectl.kubernetes.io/default-container": "manager"}))
+	Expect(pod.Spec.PriorityClassName).To(Equal("system-cluster-critical"))
+	Expect(pod.Spec.SecurityContext).To(Equal(&corev1.PodSecurityContext{
+		RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+	}))
 }
 
 func (s *site) operator(ctx context.Context) *appsv1.Deployment {

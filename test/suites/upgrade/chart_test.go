@@ -29,7 +29,7 @@ var _ = Describe("The chart", func() {
 			Expect(os.WriteFile(filepath.Join(reused, "values.yaml"), values, 0o600)).To(Succeed())
 
 			helm := buildHelm(ctx)
-			for _, flags := range [][]string{nil, {allComponents}} {
+			for _, flags := range [][]string{nil, {allComponents}, {"--set=podSecurityContext.runAsUser=null,podSecurityContext.runAsGroup=null"}} {
 				Expect(helm.template(ctx, reused, flags...)).To(Equal(helm.template(ctx, chart, append(flags, "--values="+r.values())...)),
 					"each value that the release lacks should get its default")
 			}

@@ -54,6 +54,9 @@ func defaultsTemplate(chart, firstValues string) (string, error) {
 func setDefaults(parent string, schema valueSchema, current, first values) (string, error) {
 	var out strings.Builder
 	for _, key := range slices.Sorted(maps.Keys(current)) {
+		if _, isNamed := schema.Properties[key]; !isNamed {
+			continue // the user may have removed it with a null, as runAsUser for OpenShift
+		}
 		if _, released := first[key]; !released {
 			literal := strconv.Quote(`{"value":` + string(current[key]) + `}`)
 			fmt.Fprintf(&out, "{{- if not (hasKey %s %q) }}{{ $_ := set %[1]s %[2]q (fromJson %s).value }}{{ end }}\n", parent, key, literal)

@@ -16,6 +16,10 @@ type expression string
 // block names a map or list in the chart's values that becomes a field's value. The field is omitted if it is empty.
 type block string
 
+// blockWithoutNulls is like block for a map, and omits its null entries. Helm itself removes only those that have a default,
+// and "helm upgrade --reuse-values" has the defaults of an earlier chart.
+type blockWithoutNulls string
+
 // extraEntries names a map or list in the chart's values whose entries are added to the surrounding map or list.
 type extraEntries string
 
@@ -46,6 +50,9 @@ func entry(out *bytes.Buffer, indent int, lead string, value any) error {
 		fmt.Fprintf(out, "%s%s %s\n", pad, lead, value)
 	case block:
 		fmt.Fprintf(out, "%s{{- with %s }}\n%s%s\n%s  {{- toYaml . | nindent %d }}\n%s{{- end }}\n", pad, value, pad, lead, pad, indent+2, pad)
+	case blockWithoutNulls:
+		fmt.Fprintf(out, "%s{{- range $key, $value := %s }}{{ if kindIs \"invalid\" $value }}{{ $_ := unset $%[2]s $key }}{{ end }}{{ end }}\n", pad, value)
+		return entry(out, indent, lead, block(value))
 	case extraEntries:
 		fmt.Fprintf(out, "%s{{- with %s }}\n%s{{- toYaml . | nindent %d }}\n%s{{- end }}\n", pad, value, pad, indent, pad)
 	case map[string]any:

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // parts lists the kustomize components that the chart includes. The single-namespace and shard components are not
@@ -61,6 +64,8 @@ var settings = []setting{
 	{deployment, pod + "imagePullSecrets", block(".Values.imagePullSecrets")},
 	{deployment, pod + "nodeSelector", block(".Values.nodeSelector")},
 	{deployment, pod + "tolerations", block(".Values.tolerations")},
+	{deployment, pod + "priorityClassName", optional{".Values.priorityClassName", expression("{{ .Values.priorityClassName | quote }}")}},
+	{deployment, pod + "securityContext", blockWithoutNulls(".Values.podSecurityContext")},
 	{deployment, pod + "affinity", block(".Values.affinity")},
 	{"ServiceMonitor/application-operator", "metadata.labels.+", extraEntries(".Values.monitoring.labels")},
 	{"ServiceMonitor/application-operator", "spec.namespaceSelector", optional{".Values.monitoring.namespaces", map[string]any{"matchNames": block(".Values.monitoring.namespaces")}}},
@@ -83,7 +88,11 @@ func configure(templates []*template) ([]*template, error) {
 		}
 		t.conditions = append(t.conditions, condition)
 	}
-	for _, s := range settings {
+	metadata, err := podMetadata(find(templates, deployment))
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range slices.Concat(settings, metadata) {
 		t := find(templates, s.id)
 		if t == nil {
 			return nil, fmt.Errorf("there is no %s", s.id)
@@ -93,6 +102,30 @@ func configure(templates []*template) ([]*template, error) {
 		}
 	}
 	return grantByNamespace(templates)
+}
+
+// podMetadata returns the settings that merge podLabels and podAnnotations with the manifest's own entries. In Helm's merge,
+// the first map that has a key wins, so no value overrides the selector's labels.
+func podMetadata(t *template) ([]setting, error) {
+	if t == nil {
+		return nil, fmt.Errorf("there is no %s", deployment)
+	}
+	const labels, annotations = "spec.template.metadata.labels", "spec.template.metadata.annotations"
+	var errs []error
+	dict := func(path string) string {
+		entries, _, err := unstructured.NestedStringMap(t.fields, strings.Split(path, ".")...)
+		errs = append(errs, err)
+		words := []string{"dict"}
+		for _, key := range slices.Sorted(maps.Keys(entries)) {
+			words = append(words, strconv.Quote(key), strconv.Quote(entries[key]))
+		}
+		return "(" + strings.Join(words, " ") + ")"
+	}
+	merged := []setting{
+		{deployment, labels, block("merge " + dict("spec.selector.matchLabels") + " .Values.podLabels " + dict(labels))},
+		{deployment, annotations, block("merge (dict) .Values.podAnnotations " + dict(annotations))},
+	}
+	return merged, errors.Join(errs...)
 }
 
 // grantByNamespace adds a RoleBinding for each watched namespace. These replace the ClusterRoleBinding if watchNamespaces
