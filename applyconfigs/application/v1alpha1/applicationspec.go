@@ -151,9 +151,9 @@ type ApplicationSpecApplyConfiguration struct {
 	// its owner gives it up. Even with Yield, the Deployment is not updated if an old container would have to stay in
 	// place of a new one. With either policy, status.conflicts lists the fields.
 	ConflictPolicy *applicationv1alpha1.ConflictPolicy `json:"conflictPolicy,omitempty"`
-	// hotfixPolicy specifies what happens to a field of a child that a kubectl command, such as set, scale or edit, has
-	// changed, once the spec has the same value. With Share, the default, kubectl keeps owning the field, so the next change of
-	// it conflicts. With Absorb, the operator becomes its only owner. A value that no spec has had stays a conflict.
+	// hotfixPolicy specifies what happens to a field of a child that kubectl, oc, k9s or a known web console has changed, once
+	// the spec has the same value. With Share, the default, that client keeps owning the field, so the next change of it conflicts.
+	// With Absorb, the operator becomes its only owner. A value that the spec has not had since the hotfix stays a conflict.
 	HotfixPolicy *applicationv1alpha1.HotfixPolicy `json:"hotfixPolicy,omitempty"`
 	// deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.
 	// Orphan keeps them and removes their owner reference; for this, the operator adds a finalizer to the Application.

@@ -2,6 +2,14 @@
 {{- /* Sets the values that `helm upgrade --reuse-values` omits, because an earlier chart lacked them. */ -}}
 {{- define "application-operator.defaults" }}
 {{- if not (hasKey $.Values "oneTimeFieldManagers") }}{{ $_ := set $.Values "oneTimeFieldManagers" (fromJson "{\"value\":[]}").value }}{{ end }}
+{{- if not (hasKey $.Values "podAnnotations") }}{{ $_ := set $.Values "podAnnotations" (fromJson "{\"value\":{}}").value }}{{ end }}
+{{- if not (hasKey $.Values "podLabels") }}{{ $_ := set $.Values "podLabels" (fromJson "{\"value\":{}}").value }}{{ end }}
+{{- if not (hasKey $.Values "podSecurityContext") }}{{ $_ := set $.Values "podSecurityContext" (fromJson "{\"value\":{\"runAsGroup\":65532,\"runAsNonRoot\":true,\"runAsUser\":65532,\"seccompProfile\":{\"type\":\"RuntimeDefault\"}}}").value }}{{ end }}
+{{- if kindIs "map" (index $.Values "podSecurityContext") }}
+{{- if not (hasKey (index $.Values "podSecurityContext") "runAsNonRoot") }}{{ $_ := set (index $.Values "podSecurityContext") "runAsNonRoot" (fromJson "{\"value\":true}").value }}{{ end }}
+{{- if not (hasKey (index $.Values "podSecurityContext") "seccompProfile") }}{{ $_ := set (index $.Values "podSecurityContext") "seccompProfile" (fromJson "{\"value\":{\"type\":\"RuntimeDefault\"}}").value }}{{ end }}
+{{- end }}
+{{- if not (hasKey $.Values "priorityClassName") }}{{ $_ := set $.Values "priorityClassName" (fromJson "{\"value\":\"\"}").value }}{{ end }}
 {{- if not (hasKey $.Values "routes") }}{{ $_ := set $.Values "routes" (fromJson "{\"value\":{\"enabled\":false}}").value }}{{ end }}
 {{- if kindIs "map" (index $.Values "routes") }}
 {{- if not (hasKey (index $.Values "routes") "enabled") }}{{ $_ := set (index $.Values "routes") "enabled" (fromJson "{\"value\":false}").value }}{{ end }}

@@ -2172,9 +2172,9 @@ spec:
                   rule: self in ["ClusterIP", "NodePort", "LoadBalancer"]
               hotfixPolicy:
                 description: |-
-                  hotfixPolicy specifies what happens to a field of a child that a kubectl command, such as set, scale or edit, has
-                  changed, once the spec has the same value. With Share, the default, kubectl keeps owning the field, so the next change of
-                  it conflicts. With Absorb, the operator becomes its only owner. A value that no spec has had stays a conflict.
+                  hotfixPolicy specifies what happens to a field of a child that kubectl, oc, k9s or a known web console has changed, once
+                  the spec has the same value. With Share, the default, that client keeps owning the field, so the next change of it conflicts.
+                  With Absorb, the operator becomes its only owner. A value that the spec has not had since the hotfix stays a conflict.
                 nullable: true
                 type: string
                 x-kubernetes-validations:

@@ -18,12 +18,14 @@ spec:
       app.kubernetes.io/name: application-operator
   template:
     metadata:
+      {{- with merge (dict) .Values.podAnnotations (dict "kubectl.kubernetes.io/default-container" "manager") }}
       annotations:
-        kubectl.kubernetes.io/default-container: manager
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with merge (dict "app.kubernetes.io/component" "manager" "app.kubernetes.io/name" "application-operator") .Values.podLabels (dict "app.kubernetes.io/component" "manager" "app.kubernetes.io/name" "application-operator" "app.kubernetes.io/part-of" "application-operator") }}
       labels:
-        app.kubernetes.io/component: manager
-        app.kubernetes.io/name: application-operator
-        app.kubernetes.io/part-of: application-operator
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       {{- with .Values.affinity }}
       affinity:
@@ -98,12 +100,14 @@ spec:
       nodeSelector:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- if .Values.priorityClassName }}
+      priorityClassName: {{ .Values.priorityClassName | quote }}
+      {{- end }}
+      {{- range $key, $value := .Values.podSecurityContext }}{{ if kindIs "invalid" $value }}{{ $_ := unset $.Values.podSecurityContext $key }}{{ end }}{{ end }}
+      {{- with .Values.podSecurityContext }}
       securityContext:
-        runAsGroup: 65532
-        runAsNonRoot: true
-        runAsUser: 65532
-        seccompProfile:
-          type: RuntimeDefault
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       serviceAccountName: application-operator
       terminationGracePeriodSeconds: 40
       {{- with .Values.tolerations }}
