@@ -75,8 +75,12 @@ those entries with your own permissions.`,
 
 // pointers maps the commands that users expect, but that the plugin lacks, to the ones that do their job.
 var pointers = map[string]string{
-	"logs":    "To read the logs of an Application's pods, run:\n  kubectl logs deployment/NAME --all-pods",
-	"history": "To list the revisions of an Application with their images, run:\n  kubectl application status NAME",
+	"logs":     "To read the logs of an Application's pods, run:\n  kubectl logs deployment/NAME --all-pods",
+	"history":  "To list the revisions of an Application with their images, run:\n  kubectl application status NAME",
+	"restart":  "To replace the pods of an Application, run:\n  kubectl rollout restart deployment/NAME",
+	"undo":     "To return an Application to the last revision that worked, run:\n  kubectl application rollback NAME",
+	"get":      "To list Applications, run one of:\n  kubectl get appl\n  kubectl application status",
+	"describe": "To see the state and the Events of an Application, run one of:\n  kubectl application status NAME\n  kubectl describe appl/NAME",
 }
 
 // preferUnknownCommand reports an unknown subcommand instead of its flags, as in "logs web --follow".
