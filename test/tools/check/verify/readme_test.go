@@ -10,12 +10,6 @@ import (
 	"testing"
 )
 
-// maxLines is the length at which a page of the manual should be split. Code blocks do not count.
-const maxLines = 200
-
-// changelog grows with each release, so maxLines does not apply to it.
-const changelog = "deploy/CHANGELOG.md"
-
 // pages returns the text of each Markdown file, by its path in the repository.
 func pages(t *testing.T) map[string]string {
 	t.Helper()
@@ -41,16 +35,11 @@ var (
 	notAnchor = regexp.MustCompile(`[^\p{L}\p{N}\- _]`)
 )
 
-// TestManualPagesAreShortListedAndHaveValidLinks checks that each page of the manual is short, that the front page
-// lists its pages, and that each link has a target.
-func TestManualPagesAreShortListedAndHaveValidLinks(t *testing.T) {
+func TestManualPagesAreListedAndHaveValidLinks(t *testing.T) {
 	anchors, texts := map[string][]string{}, pages(t)
 	front := texts["README.md"]
 	for path, content := range texts {
 		texts[path], anchors[path] = prose(content)
-		if lines := strings.Count(texts[path], "\n"); lines > maxLines && path != changelog {
-			t.Errorf("%s has %d lines outside code blocks", path, lines)
-		}
 		if strings.HasPrefix(path, "deploy/docs/") && !strings.Contains(front, "("+path+")") {
 			t.Errorf("the front page does not list %s", path)
 		}

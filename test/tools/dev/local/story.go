@@ -81,7 +81,6 @@ func showDeployment(ctx context.Context, t *terminal, i *installation) error {
 	}
 	return t.runAll(ctx,
 		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
-		[]string{namespaceFlag, "rollout", "status", deployment, waitLimit},
 		[]string{namespaceFlag, "get", "appl,deployment,service,pods"},
 	)
 }
