@@ -22,19 +22,17 @@ var root = filepath.Join("..", "..", "..")
 
 var (
 	consoleBlock = regexp.MustCompile("(?s)```console\n(.*?)```")
+	yamlBlock    = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 	nextHeading  = regexp.MustCompile(`(?m)^##+ `)
 )
 
 // Commands returns the commands in the console blocks of one section, without those of its subsections. The page is a
 // path in the repository, and the heading includes its number signs.
 func Commands(page, heading string) ([]Command, error) {
-	text, err := os.ReadFile(filepath.Join(root, page))
+	section, err := readSection(page, heading)
 	if err != nil {
 		return nil, err
 	}
-	_, section, _ := strings.Cut("\n"+string(text), "\n"+heading+"\n")
-	section = nextHeading.Split(section, 2)[0]
-
 	var commands []Command
 	for _, block := range consoleBlock.FindAllStringSubmatch(section, -1) {
 		commands = append(commands, parse(block[1])...)
@@ -43,6 +41,28 @@ func Commands(page, heading string) ([]Command, error) {
 		return nil, fmt.Errorf("%s has no command in a console block under the heading %q", page, heading)
 	}
 	return commands, nil
+}
+
+// Manifest returns the first YAML block of a section. Its arguments are those of Commands.
+func Manifest(page, heading string) (string, error) {
+	section, err := readSection(page, heading)
+	if err != nil {
+		return "", err
+	}
+	block := yamlBlock.FindStringSubmatch(section)
+	if block == nil {
+		return "", fmt.Errorf("%s has no YAML block under the heading %q", page, heading)
+	}
+	return block[1], nil
+}
+
+func readSection(page, heading string) (string, error) {
+	text, err := os.ReadFile(filepath.Join(root, page))
+	if err != nil {
+		return "", err
+	}
+	_, section, _ := strings.Cut("\n"+string(text), "\n"+heading+"\n")
+	return nextHeading.Split(section, 2)[0], nil
 }
 
 func parse(block string) []Command {
