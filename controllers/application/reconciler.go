@@ -118,8 +118,8 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	return r.applyStatus(ctx, writeCtx, app, mem, children, results)
 }
 
-// prepare returns the desired state: apply configurations with only the fields that the operator owns. Their builders
-// are in applyconfigs/desired, in deployment.go, service.go and one file for each optional child.
+// prepare returns the desired state, which builds each apply configuration on demand, with only the fields that the operator owns.
+// The builders are in applyconfigs/desired, in deployment.go, service.go and one file for each optional child.
 //
 // If no child may be written, proceed is false, and the status or the error says why.
 func (r *Reconciler) prepare(ctx, writeCtx context.Context, app *v1alpha1.Application, mem *memory) (want *child.Desired, proceed bool, err error) {

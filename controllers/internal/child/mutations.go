@@ -21,7 +21,13 @@ import (
 
 // A mutating webhook need not give the same result twice: one that pins image tags to digests picks another image after the tag was pushed
 // again, and one that is down or handles only creations changes nothing. Applying the spec's value again would then replace all pods, so
-// the operator sends admission's values in the pod template until the spec's pod fields change.
+// the operator sends admission's values in the pod template until the spec's pod fields change. The limits are:
+//   - A field that admission has removed returns with any write while the policy is off. Until that write, the Deployment also keeps the
+//     policy's values outside the pod template.
+//   - The order of a list is always the spec's.
+//   - If no operator runs while a release only splits or joins the items of a mutated list, such as args, that release waits for the next
+//     change of a pod field.
+//   - The plugin's diff shows the spec's value as a change, although the operator keeps the mutated value.
 
 // absent is the suffix of a recorded mutation that removed the field.
 const absent = " <nil>"

@@ -4,6 +4,10 @@
 // A reconcile needs one of a fixed number of slots. After two seconds it gives up its slot, and its namespace counts as
 // slow. Slow namespaces use no slots. Together they run as many reconciles as there are slots, and their other
 // requests are parked: they wait in a second priority queue, in the same order.
+//
+// A namespace can delay others until it counts as slow, or if its reconciles take just under two seconds. If the requests
+// of three namespaces begin to hang together, they can occupy all workers until those requests time out. An edit that was
+// made while no operator ran has the low priority of the initial list.
 package queue
 
 import (
