@@ -17,7 +17,7 @@ jobs:
         arguments:
         - vulncheck
         - verify FULL=1
-        - controlplane test # on the newest Kubernetes
+        - controlplane test # on the source build of Kubernetes
         - test-slow FULL=1
         - test-faults
         - fuzz

@@ -22,10 +22,12 @@ nodeSelector:
 tolerations: []
 affinity: {}
 priorityClassName: ""
-# Extra labels and annotations of the pods. The two labels of the Deployment's selector cannot be overridden.
+# Extra labels and annotations of the pods. Their values are text, so quote "false" or use --set-string.
+# The two labels of the Deployment's selector cannot be overridden.
 podLabels: {}
 podAnnotations: {}
-# On OpenShift, set runAsUser and runAsGroup to null, so that the cluster chooses them.
+# On OpenShift, set runAsUser and runAsGroup to null, so that the cluster chooses them. The other defaults cannot be removed.
+# If you set another key with --reuse-values, and the installed chart lacked this value, set those two as well.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532

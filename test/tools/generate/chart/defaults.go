@@ -54,8 +54,9 @@ func defaultsTemplate(chart, firstValues string) (string, error) {
 func setDefaults(parent string, schema valueSchema, current, first values) (string, error) {
 	var out strings.Builder
 	for _, key := range slices.Sorted(maps.Keys(current)) {
+		// A key that a null may remove, such as runAsUser for OpenShift, is among the schema's patternProperties instead.
 		if _, isNamed := schema.Properties[key]; !isNamed {
-			continue // the user may have removed it with a null, as runAsUser for OpenShift
+			continue
 		}
 		if _, released := first[key]; !released {
 			literal := strconv.Quote(`{"value":` + string(current[key]) + `}`)
