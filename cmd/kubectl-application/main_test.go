@@ -69,6 +69,7 @@ func TestIncompleteCommandPrintsAnExampleThatIsComplete(t *testing.T) {
 	kubeconfig := filepath.Join(t.TempDir(), "missing")
 	for command, wantCode := range map[string]int{
 		"keep": 1, "take": 1, "give": 1, "resolve": 1, "keep cart": 1, "take cart": 1, "give cart": 1, "take --selector=app=cart": 1,
+		"take cart --dry-run=client --object=service": 1, "keep cart --unset": 1, "give cart --to=keda": 1,
 		"rollback": 1, "export": 1, "import": 1, "adopt": 1, "owners": 1, "transfer": 1, "diff": 2, "wait": 2,
 	} {
 		_, errOut, code := runPlugin(t, strings.Fields("kubectl-application "+command+" -n shop --kubeconfig="+kubeconfig)...)

@@ -134,12 +134,17 @@ func TestOneTimeClaimIsDroppedOnceTheValuesAgree(t *testing.T) {
 	}
 }
 
-func TestBlockedAdoptionTakesNoOneTimeClaim(t *testing.T) {
+func TestFailedAdoptionTakesNoOneTimeClaim(t *testing.T) {
 	f, o := newFamily(t), ssa.Options{OneTimeManagers: []string{"kubectl-create"}, Adopt: true}
 	live := &corev1.ConfigMap{ObjectMeta: f.meta("a", nil), Data: map[string]string{"key": "1", "note": "kept"}}
 	f.create("kubectl-create", live)
 	f.mustApplySet(setOf(settings("a", "2").WithData(map[string]string{"note": "kept"})), o, "a=Blocked")
-	f.mustApplySet(setOf(settings("a", "1")), o, "a=Configured", "patch a", "apply a")
+	invalid := settings("a", "1").WithData(map[string]string{"note": "kept", "invalid key": ""})
+	if _, err := f.applySet(setOf(invalid), o, "a=", "apply a"); err == nil {
+		t.Fatal("the API server has accepted an invalid key")
+	}
+	f.mustApplySet(setOf(settings("a", "1")), o, "a=Configured", "apply a", "patch a")
+	f.mustApplySet(setOf(settings("a", "3")), o, "a=Configured", "apply a")
 	f.read(live)
 	if live.Data["note"] != "kept" {
 		t.Errorf("the data have become %v", live.Data)

@@ -114,6 +114,26 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Entry("if the log is slow", "--logs", faultproxy.Hang(time.Minute), "cannot read the log .*deadline"),
 	)
 
+	It("survives an exit of the container and a scale of the Application while the log is read", func(ctx SpecContext) {
+		_, kubeconfig := serveLogs(faultproxy.Text(func(r *http.Request) string {
+			defer GinkgoRecover()
+			if r.URL.Query().Get("previous") == "" {
+				return "fatal"
+			}
+			givenSynced(ctx, failing+"replicas: 2}")
+			return "unable to retrieve container logs for containerd://1"
+		}))
+		releaseWorkingRevision(ctx, "{image: a:1, replicas: 1}")
+		givenSynced(ctx, failing+"replicas: 1}")
+		givenFailingPod(ctx, "web", "crash-loop-briefly-ready", func(status *corev1.PodStatus) {
+			status.Conditions = nil
+			status.ContainerStatuses[0].Ready = false
+		})
+		r := plugin(ctx, "wait", "web", "--timeout=1s", "--rollback-on-failure", "--logs", kubeconfig)
+		Expect(theApplication(ctx).Spec).To(And(HaveField("Image", "a:1"), HaveField("Replicas", HaveValue(BeEquivalentTo(2)))), r.stderr)
+		Expect(r.stderr).To(ContainSubstring("\n| fatal\n"))
+	})
+
 	DescribeTable("includes the kubelet's reason in wait and status, for", func(ctx SpecContext, recording, reason, otherProbe string) {
 		givenSynced(ctx, failing+"livenessProbe: {httpGet: {port: 80}}, readinessProbe: {httpGet: {port: 81}}}")
 		pod := givenFailingPod(ctx, "web", recording)

@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -70,6 +71,21 @@ var _ = Describe("Another manager's value stays", func() {
 		expectNextRelease(ctx, "")
 	})
 
+	It("after take --all --manager, outside the containers too, and the printed command spares a third manager", func(ctx SpecContext) {
+		const restartedAt = "kubectl.kubernetes.io/restartedAt"
+		givenSynced(ctx, "{image: a:1}")
+		edit(ctx, "tuner", theDeployment(ctx), containerPatch("resources: {requests: {memory: 1Gi}}"))
+		edit(ctx, "kubectl-patch", theDeployment(ctx), containerPatch("image: a:fix, args: [x], resources: {limits: {cpu: 1}}"))
+		edit(ctx, "kubectl-patch", theDeployment(ctx),
+			"spec: {strategy: {rollingUpdate: {maxUnavailable: 2}}, template: {metadata: {annotations: {"+restartedAt+": today}}}}")
+		pasteOnlyCommand(ctx, succeeds(ctx, "take", "web", "--all", "--manager=kubectl-patch", "--yes"))
+		givenSynced(ctx, "{image: a:2, podAnnotations: {a: b}, strategy: {rollingUpdate: {maxSurge: 2}}}")
+		givenSynced(ctx, "{image: a:1}")
+		Expect(theContainer(ctx).Resources.Requests).To(HaveKey(corev1.ResourceMemory))
+		Expect(theDeployment(ctx).Spec.Template.Annotations).To(HaveKey(restartedAt))
+		Expect(theDeployment(ctx).Spec.Strategy.RollingUpdate.MaxUnavailable.String()).To(Equal("2"))
+	})
+
 	DescribeTable("if only a failed adoption had it in the spec:", func(ctx SpecContext, manager, obstacle string) {
 		if manager == flaggedManager {
 			useOneTimeFlag(ctx)
@@ -127,9 +143,20 @@ var _ = Describe("The API server's values in an absorbed hotfix", func() {
 		givenSynced(ctx, absorbing(exposed+"80"))
 		mustKubectl(ctx, "patch", "service/web", "--type=json", `--patch=[{"op": "replace", "path": "/spec/ports/0/port", "value": 81}]`)
 		givenSynced(ctx, absorbing(exposed+"81"))
+		Expect(statusText(ctx)).NotTo(ContainSubstring("nodePort"))
 		givenSynced(ctx, absorbing(exposed+"82"))
 		Expect(theService(ctx).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(82))))
 	})
+})
+
+var _ = It("take --all --manager leaves none of the API server's values with the creator of an adopted Deployment", func(ctx SpecContext) {
+	const probe = "readinessProbe: {grpc: {port: 8080}}"
+	created := strings.Replace(adoptableDeployment, "env: [{name: A, value: a}, {name: B, value: b}]", "ports: [{containerPort: 8080}], "+probe, 1)
+	Expect(env.CreateYAML(ctx, "kubectl-create", namespace, created)).To(Succeed())
+	givenSynced(ctx, "{"+adoptingFields+"port: 8080, "+probe+"}")
+	Expect(succeeds(ctx, "take", "web", "--all", "--manager=kubectl-create", "--yes")).NotTo(MatchRegexp("keep their owner|--remove"))
+	expectNextRelease(ctx, "selector: {matchLabels: {app: web}}, strategy: {type: Recreate}")
+	Expect(theContainer(ctx)).To(And(HaveField("Ports", BeEmpty()), HaveField("ReadinessProbe", BeNil())))
 })
 
 var _ = Describe("Another manager's value that Kubernetes removes with its list item", func() {

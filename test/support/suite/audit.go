@@ -143,6 +143,7 @@ func expectOwnershipPatch(write cluster.Event) {
 	Expect(operations).To(ContainElement(HaveField("Path", "/metadata/resourceVersion")), "no optimistic lock: %s", write)
 	Expect(operations).To(HaveEach(HaveField("Path", Or(
 		HavePrefix("/metadata/labels/app.kubernetes.io~1"),
+		BeElementOf("/metadata/labels/app", "/metadata/labels/owner"), // default labels, unless the selector has them
 		HavePrefix("/metadata/finalizers"),
 		BeElementOf("/metadata/managedFields", "/metadata/ownerReferences", "/metadata/resourceVersion"),
 	))), "the JSON patch changes more than ownership: %s", write)
