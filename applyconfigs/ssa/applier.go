@@ -172,9 +172,26 @@ func (a *Applier) applyIntent(ctx context.Context, intent *ownership.Intent, liv
 	if err != nil {
 		return Result{Object: live}, err
 	}
-	if plan.Blocked && o.Adopt && metav1.GetControllerOfNoCopy(live) == nil {
-		o.OneTimeManagers = nil // a later configuration would remove the fields that a failed adoption has taken
+	isAdoption := o.Owner != nil && exists(live) && metav1.GetControllerOfNoCopy(live) == nil
+	if !isAdoption || len(o.OneTimeManagers) == 0 {
+		return a.migrateAndApply(ctx, plan, live, o)
 	}
+
+	// One-time claims end only after the apply, because a later configuration would remove the fields that a failed adoption has taken.
+	adopting := o
+	adopting.OneTimeManagers = nil
+	result, err := a.migrateAndApply(ctx, plan, live, adopting)
+	if err != nil || result.Action == Blocked {
+		return result, err
+	}
+	result.Object, _, err = a.migrate(ctx, plan.Desired, result.Object, o, plan.Desired.Fields())
+	if err != nil {
+		return Result{Object: result.Object}, fmt.Errorf("migrating managedFields: %w", err)
+	}
+	return result, nil
+}
+
+func (a *Applier) migrateAndApply(ctx context.Context, plan *Plan, live client.Object, o Options) (Result, error) {
 	migrated, _, err := a.migrate(ctx, plan.Desired, live, o, plan.Desired.Fields())
 	switch {
 	case err != nil:
