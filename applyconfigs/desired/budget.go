@@ -51,7 +51,7 @@ func observeBudget(live *policyv1.PodDisruptionBudget, deployment *appsv1.Deploy
 	o := Observation{Summary: fmt.Sprint("disruptions allowed: ", live.Status.DisruptionsAllowed)}
 	if cannotCountPods(live) {
 		o.Warning = "refuses every eviction (SyncFailed), which blocks node drains: it may select pods whose controller has no replica count, " +
-			"such as a Job's. Set only minAvailable, as a number, or change the labels of those pods"
+			"such as a Job's. Give spec.disruptionBudget only minAvailable, as a number, or change the labels of those pods"
 		return o
 	}
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) == 0 {

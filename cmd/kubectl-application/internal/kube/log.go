@@ -18,6 +18,9 @@ const (
 	maxLogBytes = 4 << 20
 )
 
+// ErrLogGone means that the kubelet has removed the log of a run.
+var ErrLogGone = errors.New("the node no longer has it")
+
 // ContainerRun identifies the current or the previous run of a container.
 type ContainerRun struct {
 	Pod, Container string
@@ -53,7 +56,7 @@ func (l *Logs) Tail(ctx context.Context, namespace string, run ContainerRun) (li
 
 	// The kubelet sends this error with the status 200.
 	if len(lines) == 1 && strings.HasPrefix(lines[0], "unable to retrieve container logs for ") {
-		return nil, false, errors.New("the node no longer has it")
+		return nil, false, ErrLogGone
 	}
 	return lines, len(content) == maxLogBytes, nil
 }

@@ -2,6 +2,7 @@ package wait
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -60,6 +61,10 @@ func (w *waiter) printLog(ctx context.Context, t *target, run kube.ContainerRun)
 		return err
 	}
 	lines, isCut, err := logs.Tail(ctx, t.Namespace, run)
+	if run.IsPrevious && errors.Is(err, kube.ErrLogGone) { // the kubelet removes that run once the container has exited again
+		run.IsPrevious = false
+		lines, isCut, err = logs.Tail(ctx, t.Namespace, run)
+	}
 	if err != nil {
 		return err
 	}

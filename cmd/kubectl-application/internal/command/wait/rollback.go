@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
@@ -22,6 +23,9 @@ func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v roll
 	if err := t.tracker.CheckRollback(s, v, now); err != nil {
 		t.NotRolledBack(err)
 		return false
+	}
+	if w.logs {
+		s = afterScaling(ctx, t, s)
 	}
 	p, restored, err := w.planRollback(ctx, t, s)
 	if err != nil {
@@ -41,6 +45,22 @@ func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v roll
 	release.Image, _, _ = unstructured.NestedString(restored.Object, "spec", "image")
 	t.Restoring, t.tracker = p.Revision(), &rollout.Tracker{Release: release, Start: time.Now(), Timeout: w.timeout}
 	return true
+}
+
+// afterScaling returns the current state if only the spec's replicas have changed since s was read, and otherwise s. An autoscaler
+// can change them while a slow log is read, and a rollback that is planned for an earlier generation fails.
+func afterScaling(ctx context.Context, t *target, s *state.State) *state.State {
+	current := read(ctx, t)
+	if current.err != nil || current.state == nil || current.state.Deployment == nil {
+		return s
+	}
+	app := current.state.App
+	unscaled := app.Spec
+	unscaled.Replicas = s.App.Spec.Replicas
+	if app.UID != s.App.UID || app.Generation == s.App.Generation || !equality.Semantic.DeepEqual(unscaled, s.App.Spec) {
+		return s
+	}
+	return current.state
 }
 
 // planRollback plans a rollback and prints its preview. It also returns the Application with the restored spec.

@@ -110,7 +110,7 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 	if v.Outcome == Succeeded || s.App.Spec.Image != t.Image {
 		return v, nil
 	}
-	if !o.podsUnknown && isApplied(s) {
+	if len(pods) > 0 && isApplied(s) {
 		v.Message = withoutDiagnosis(v.Message, s.App)
 	}
 	t.suspects = t.suspectsAmong(active, v, now)

@@ -96,6 +96,8 @@ func (c PodCause) explainingEvent(events []corev1.Event) *corev1.Event {
 	}
 
 	switch {
+	case c.Exit != nil && c.Exit.Reason == "OOMKilled":
+		return nil
 	case c.Exit != nil:
 		return anyProbeBut("Readiness") // that probe stops no container, and fails as a result of any exit
 	case isBeingCreated(c.Pod):
