@@ -96,19 +96,24 @@ func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) s
 	command := fmt.Sprintf("run kubectl application take %s --shared --namespace=%s", app.Name, app.Namespace)
 	areAllOneTime := !slices.ContainsFunc(managers, func(m managedfields.Manager) bool { return !m.IsOneTime() })
 	needsPolicy := areAllOneTime && app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
+	before, ifStopped := "Before changing them, ", "If their managers have stopped writing them, "
+	if isSyncedFromGit(app) { // until then, only the other claim protects a value from the next sync
+		before = "Once their values are in Git, and before changing them, "
+		ifStopped = "If their values are in Git, and their managers have stopped writing them, "
+	}
 	switch {
 	case slices.Contains(managers, record.Kept):
 		return "Once the kept values are in Git, " + command + " --manager=" + record.Kept.Name
 	case needsPolicy && isSyncedFromGit(app):
-		return "Once their values are in Git, and before changing them, " + setAbsorb + " there; or " + command
+		return before + "either " + setAbsorb + " there, or " + command
 	case needsPolicy:
-		return "Before changing them, " + setAbsorb + "; or " + command
+		return before + setAbsorb + "; or " + command
 	case !slices.ContainsFunc(managers, record.MayKeepWriting):
-		return "Before changing them, " + command
+		return before + command
 	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:
-		return "If their managers have stopped writing them, " + command
+		return ifStopped + command
 	default:
-		return "If their managers have stopped writing them, " + command + "; if not, set spec.conflictPolicy to Yield"
+		return ifStopped + command + "; if not, set spec.conflictPolicy to Yield"
 	}
 }
 

@@ -46,9 +46,9 @@ func resolveCommand(app *v1alpha1.Application) string {
 // hotfixMessage describes conflicts that interactive clients have caused: their effect, the edit that ends them, and the
 // plugin's command.
 func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
-	blocked := "its changes"
+	blocked, subject := "its changes", "Changes"
 	if result.Kind == desired.DeploymentKind.Kind {
-		blocked = "releases"
+		blocked, subject = "releases", "Releases"
 	}
 
 	conflicts := slices.Clone(result.Conflicts)
@@ -74,12 +74,14 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 	}
 	edit := hotfixEdit(app, result, firstOf(slices.Compact(steps), maxNamedConflicts), needsEqualValues)
 
-	message := fmt.Sprintf("%s was not updated, so %s are blocked: %s. %s; or run %s",
-		result.Describe(), blocked, listConflicts(conflicts), strings.ToUpper(edit[:1])+edit[1:], resolveCommand(app))
-	if len(conflicts) == 1 && len(message) > shortMessage {
-		return strings.Replace(message, `" (Update)`, `"`, 1) // every one-time manager has this operation
+	details := fmt.Sprintf("%s. %s; or run %s", listConflicts(conflicts), strings.ToUpper(edit[:1])+edit[1:], resolveCommand(app))
+	message := fmt.Sprintf("%s was not updated, so %s are blocked: %s", result.Describe(), blocked, details)
+	namesOneField := len(conflicts) == 1 && result.Conflicts[0].Against == ""
+	if !namesOneField || len(message) <= shortMessage {
+		return message
 	}
-	return message
+	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
+	return fmt.Sprintf("%s of %s are blocked: %s", subject, result.Describe(), details)
 }
 
 // hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied.
@@ -92,7 +94,7 @@ func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps []strin
 	case isInGit && len(steps) == 0:
 		return commitToGit("the live value")
 	case !isInGit && needsPolicy && isPolicyEnough(app, result):
-		return setAbsorb + ", which replaces the live value with the spec's"
+		return setAbsorb + ", which replaces the live value unless you copy it first"
 	}
 
 	if needsEqualValues {

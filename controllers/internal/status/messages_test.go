@@ -125,7 +125,7 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: sameValue},
 		{
 			name: "a shared field", conflict: replicasConflict, isShared: true,
-			want: "Set spec.hotfixPolicy to Absorb, which replaces the live value with the spec's",
+			want: "Set spec.hotfixPolicy to Absorb, which replaces the live value unless you copy it first",
 		},
 		{
 			name: "a field that k9s shares", conflict: ownership.Conflict{Field: ".spec.replicas", Manager: "k9s", Operation: byUpdate},
@@ -161,6 +161,11 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		start := "Deployment web was not updated, so releases are blocked: " + c.conflict.Field + " is owned by "
 		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, "). "+c.want+plugin) || len(got) > 320 {
 			t.Errorf("%s: got %d characters: %s", c.name, len(got), got)
+		}
+		app.Name, app.Namespace = "checkout-api", "production"
+		child.Name = app.Name
+		if got := conflictMessage(app, desired.SourcesOf(app), child); len(got) > 320 {
+			t.Errorf("%s, with longer names: got %d characters: %s", c.name, len(got), got)
 		}
 	}
 }

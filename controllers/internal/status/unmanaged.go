@@ -90,7 +90,8 @@ func Removed(result *outcome.Result) (fields []string, message string) {
 		return nil, ""
 	}
 	owners := ownersByField(result.Removed)
-	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("%s has lost values of other managers, because their list item has left the spec. "+
+	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("%s has lost values of other managers, "+
+		"because the spec has removed or renamed their container, port or other list item. "+
 		"If they are still needed, put them into the spec. Removed: %s", result.Describe(), listOwned(owners))
 }
 

@@ -2,8 +2,11 @@ package cli
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/utils/ptr"
 )
 
@@ -23,6 +26,36 @@ func (f *Factory) RequireName(flags ...string) cobra.PositionalArgs {
 		if len(args) == 1 {
 			return nil
 		}
-		return f.UsageError("name one Application", append([]string{cmd.Name(), ExampleName}, flags...)...)
+		return f.UsageError("name one Application", Example(cmd, []string{ExampleName}, flags...)...)
 	}
+}
+
+// Example returns the arguments of a complete command. It has the user's flags apart from --yes, so that it does no more than
+// the user has asked for, and those of the required flags that are still missing.
+func Example(cmd *cobra.Command, names []string, required ...string) []string {
+	example := append([]string{cmd.Name()}, names...)
+	cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
+		if flag.Changed && flag.Name != "yes" {
+			example = append(example, argumentsOf(flag)...)
+		}
+	})
+	selectsFields := slices.ContainsFunc([]string{"field", "manager", "shared"}, cmd.Flags().Changed)
+	for _, flag := range required {
+		name, _, _ := strings.Cut(strings.TrimPrefix(flag, "--"), "=")
+		wouldWiden := name == "all" && selectsFields
+		if !cmd.Flags().Changed(name) && !wouldWiden {
+			example = append(example, flag)
+		}
+	}
+	return example
+}
+
+func argumentsOf(flag *pflag.Flag) (arguments []string) {
+	if flag.Value.Type() == "bool" && flag.Value.String() == "true" {
+		return []string{"--" + flag.Name}
+	}
+	for _, value := range valuesOf(flag) {
+		arguments = append(arguments, "--"+flag.Name+"="+value)
+	}
+	return arguments
 }

@@ -20,11 +20,7 @@ func (f *Factory) Target(namespace string) shell.Target {
 		if !flag.Changed || flag.Name == "namespace" {
 			return
 		}
-		values := []string{flag.Value.String()}
-		if list, is := flag.Value.(pflag.SliceValue); is {
-			values = list.GetSlice()
-		}
-		for _, value := range values {
+		for _, value := range valuesOf(flag) {
 			target.Flags = append(target.Flags, "--"+flag.Name+"="+withoutSecret(flag.Name, value))
 		}
 	})
@@ -65,4 +61,11 @@ func withoutSecret(name, value string) string {
 		return address.Redacted()
 	}
 	return value
+}
+
+func valuesOf(flag *pflag.Flag) []string {
+	if list, is := flag.Value.(pflag.SliceValue); is {
+		return list.GetSlice()
+	}
+	return []string{flag.Value.String()}
 }

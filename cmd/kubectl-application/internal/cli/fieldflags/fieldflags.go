@@ -24,6 +24,7 @@ type Flags struct {
 	Manager string
 
 	factory *cli.Factory
+	cmd     *cobra.Command
 }
 
 // New returns flags whose completions read the factory's cluster.
@@ -31,6 +32,7 @@ func New(factory *cli.Factory) *Flags { return &Flags{factory: factory} }
 
 // AddField adds --field, with its completion, and --object.
 func (f *Flags) AddField(cmd *cobra.Command, complete cobra.CompletionFunc) {
+	f.cmd = cmd
 	cmd.Flags().StringArrayVar(&f.Fields, "field", nil,
 		`Path of the field, as "kubectl application owners" and "conflicts" print it. May be given several times.`)
 	cmd.Flags().Var(objectFlag{&f.Object}, "object",
@@ -48,10 +50,11 @@ func (f *Flags) AddConflicts(cmd *cobra.Command, allUsage string) {
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("manager", f.CompleteManagers()))
 }
 
-// Require returns an error unless --field, --all or --manager is set. The example has the arguments of a complete command.
-func (f *Flags) Require(example ...string) error {
+// Require returns an error if the flags select no field. Its example has the given names and flags.
+func (f *Flags) Require(names []string, flags ...string) error {
 	if len(f.Fields) == 0 && !f.All && f.Manager == "" {
-		return f.factory.UsageError("no field: name one with --field or, for keep and take, select all conflicts with --all", example...)
+		return f.factory.UsageError("no field: name one with --field or, for keep and take, select all conflicts with --all",
+			cli.Example(f.cmd, names, flags...)...)
 	}
 	return nil
 }

@@ -2,7 +2,6 @@
 package give
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,7 +73,7 @@ plan. An Event on the Application records who ran the command.`,
 }
 
 func (o *options) run(ctx context.Context, name string) error {
-	if err := o.selected.Require("give", name, exampleField, "--to="+cmp.Or(o.to, exampleManager)); err != nil {
+	if err := o.selected.Require([]string{name}, exampleField, "--to="+exampleManager); err != nil {
 		return err
 	}
 	selection, err := o.selected.Selection()

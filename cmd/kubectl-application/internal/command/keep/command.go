@@ -60,7 +60,7 @@ records who ran the command.`,
 }
 
 func (o *options) run(ctx context.Context, name string) error {
-	if err := o.selected.Require("keep", name, "--all"); err != nil {
+	if err := o.selected.Require([]string{name}, "--all"); err != nil {
 		return err
 	}
 	selection, err := o.selected.Selection()

@@ -54,6 +54,7 @@ one line each and asks once; after an interruption, run it again.`,
   # Remove a variable that "kubectl rollout undo" has brought back
   kubectl application take web --remove --field='.spec.template.spec.containers[name="app"].env[name="OLD"]'`,
 		ValidArgsFunction: f.CompleteNames,
+		PreRunE:           o.validate,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
 	o.selected.AddConflicts(cmd, "Take all conflicting fields. With --manager, also take that manager's other fields, "+
@@ -70,13 +71,15 @@ one line each and asks once; after an interruption, run it again.`,
 	return cmd
 }
 
-func (o *options) validate(names []string) error {
+func (o *options) validate(cmd *cobra.Command, names []string) error {
 	changesValues := o.selected.All || o.remove
 	namesWholeFields := len(o.selected.Fields) > 0 && o.selected.Manager == ""
 	switch isSelected := o.allApplications || o.selector != ""; {
-	case isSelected == (len(names) > 0):
+	case isSelected && len(names) > 0:
+		return errors.New("name the Applications, or select them with --all-applications or --selector, but not both")
+	case !isSelected && len(names) == 0:
 		return o.factory.UsageError("name the Applications, or select them with --all-applications or --selector",
-			"take", cli.ExampleName, o.exampleSelection())
+			cli.Example(cmd, []string{cli.ExampleName}, "--all")...)
 	case o.shared && changesValues:
 		return errors.New("--shared changes no value, so it excludes --all and --remove")
 	case o.remove && !namesWholeFields:
@@ -84,32 +87,10 @@ func (o *options) validate(names []string) error {
 	case o.shared:
 		return nil
 	}
-	example := append([]string{"take"}, names...)
-	if o.selector != "" {
-		example = append(example, "--selector="+o.selector)
-	} else if o.allApplications {
-		example = append(example, "--all-applications")
-	}
-	return o.selected.Require(append(example, "--all")...)
-}
-
-// exampleSelection returns the flag that selects the fields in an example. If the user has named some, it changes no other value.
-func (o *options) exampleSelection() string {
-	switch {
-	case o.shared:
-		return "--shared"
-	case len(o.selected.Fields) > 0:
-		return "--field=" + o.selected.Fields[0]
-	case o.selected.Manager != "":
-		return "--manager=" + o.selected.Manager
-	}
-	return "--all"
+	return o.selected.Require(names, "--all")
 }
 
 func (o *options) run(ctx context.Context, names []string) error {
-	if err := o.validate(names); err != nil {
-		return err
-	}
 	selection, err := o.selected.Selection()
 	if err != nil {
 		return err

@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -197,6 +198,9 @@ func shared(target shell.Target, s *state.State) *Warning {
 		if !yields {
 			w.Message += " If the other manager keeps writing them, set spec.conflictPolicy to Yield."
 		}
+	}
+	if tools.GitOps(s.App) != nil && !slices.Contains(managers, record.Kept) {
+		w.Remedy.Why = "commit the values to Git, and only then, " + w.Remedy.Why
 	}
 	return w
 }
