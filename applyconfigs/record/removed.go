@@ -3,7 +3,6 @@ package record
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -36,12 +35,10 @@ func Removed(before, after ownership.Object) (managedfields.Entries, error) {
 	for _, entry := range managed {
 		lost := fieldpath.NewSet()
 		for _, path := range managedfields.LeavesWithin(entry.Fields, fieldpath.MakePathOrDie("spec")) {
-			isInItem := slices.ContainsFunc(path, func(element fieldpath.PathElement) bool { return element.Key != nil })
-			if !isInItem || ownership.IsKey(path) || managedfields.Holds(own, path) {
+			if ownership.IsKey(path) || managedfields.Holds(own, path) || !lacksItemOf(is, path) {
 				continue
 			}
-			isGone := ownership.ValueAt(was, path) != nil && ownership.ValueAt(is, path) == nil
-			if isGone && !takeover.HasDefault(path, valueBefore) {
+			if ownership.ValueAt(was, path) != nil && !takeover.HasDefault(path, valueBefore) {
 				lost.Insert(path)
 			}
 		}
@@ -51,4 +48,14 @@ func Removed(before, after ownership.Object) (managedfields.Entries, error) {
 		}
 	}
 	return removed, nil
+}
+
+// lacksItemOf reports whether an object lacks one of the list items on a path.
+func lacksItemOf(object map[string]any, path fieldpath.Path) bool {
+	for i, element := range path {
+		if element.Key != nil && ownership.ValueAt(object, path[:i+1]) == nil {
+			return true
+		}
+	}
+	return false
 }

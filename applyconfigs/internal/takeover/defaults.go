@@ -107,6 +107,9 @@ var serverDefaults = map[string]struct {
 	"path":                          {"/", []string{"httpGet"}},
 	"scheme":                        {"HTTP", []string{"httpGet"}},
 	"apiVersion":                    {"v1", []string{"fieldRef"}},
+	"service":                       {"", []string{"grpc"}},
+	"type":                          {"", []string{"hostPath"}},
+	"volumeMode":                    {"Filesystem", []string{"spec"}}, // in the claim template of an ephemeral volume
 	"divisor":                       {"0", []string{"resourceFieldRef"}},
 	"defaultMode":                   {0o644, []string{"configMap", "secret", "downwardAPI", "projected"}},
 }

@@ -45,17 +45,37 @@ func (c *Child) Leftovers() []fieldpath.Path {
 	if unowned != nil {
 		candidates = candidates.Union(unowned)
 	}
-	return c.PartsOf(candidates, slices.DeleteFunc(foreign, isOneTime).AllFields())
+	parts := c.RemovableParts(candidates, slices.DeleteFunc(foreign, isOneTime).AllFields())
+
+	// The API server allocates node ports, and keeps the pull policy that it has chosen for an earlier image.
+	return slices.DeleteFunc(parts, func(path fieldpath.Path) bool {
+		return ptr.Deref(path[len(path)-1].FieldName, "") == "nodePort" || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path))
+	})
+}
+
+// RemovableParts is like [Child.PartsOf], but omits the fields with which tools restart the pods, and the parts that
+// contain a field of inUse.
+func (c *Child) RemovableParts(fields, inUse *fieldpath.Set) []fieldpath.Path {
+	removable := fieldpath.NewSet()
+	for path := range fields.Leaves().All() {
+		if tools.Rewriter(path) == "" {
+			removable.Insert(path.Copy())
+		}
+	}
+	return slices.DeleteFunc(c.PartsOf(removable), func(part fieldpath.Path) bool { return managedfields.Holds(inUse, part) })
 }
 
 // PartsOf groups fields of the pod template or the Service's ports into the largest subtrees that contain no desired
-// field. It omits the API server's defaults, and subtrees that contain a field of inUse.
-func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
+// field. It omits the API server's defaults.
+func (c *Child) PartsOf(fields *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) })
-		if root < 0 || c.IsDesired(path) || c.hasDefault(path) || tools.Rewriter(path) != "" {
+		if root < 0 || c.IsDesired(path) || c.hasDefault(path) {
 			return
+		}
+		if ownership.IsKey(path) && c.IsDesired(path[:len(path)-1]) {
+			return // the spec may omit a key that has a default, such as the protocol of a port
 		}
 		n := len(leftoverRoots[root]) + 1
 		for ; n < len(path); n++ {
@@ -64,9 +84,7 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 				break
 			}
 		}
-		if !managedfields.Holds(inUse, path[:n]) {
-			found.Insert(path[:n].Copy())
-		}
+		found.Insert(path[:n].Copy())
 	})
 	found.Iterate(func(path fieldpath.Path) { parts = append(parts, path.Copy()) })
 	return parts
@@ -95,9 +113,10 @@ func (c *Child) RemovalWarning(before, after ownership.Object) (string, error) {
 		for path := range entry.Fields.All() {
 			fields = append(fields, words.Path(path))
 		}
-		lists = append(lists, fmt.Sprintf("%s of %q", strings.Join(fields, " and "), entry.Name))
+		lists = append(lists, fmt.Sprintf("%s, owned by %q", strings.Join(fields, ", "), entry.Name))
 	}
-	return fmt.Sprintf("%s would lose values of other managers, because their list item leaves the spec: %s",
+	return fmt.Sprintf(
+		"%s would lose values of other managers, because the spec removes or renames their container, port or other list item: %s",
 		c.Reference(), strings.Join(lists, "; ")), nil
 }
 

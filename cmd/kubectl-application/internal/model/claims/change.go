@@ -33,9 +33,11 @@ type Change struct {
 	Verb   Verb
 	Child  *children.Child
 	Fields []FieldChange
-	// Leftovers are the parts of the pod template or of a Service's ports that "take --all --manager" leaves with that
-	// manager, because the spec lacks them and they are no defaults.
+	// Leftovers are the parts of the pod template, the rolling update or a Service's ports that "take --all --manager"
+	// leaves with that manager, because the spec lacks them and they are no defaults.
 	Leftovers []fieldpath.Path
+	// Removable are the leftovers in the pods and ports that no other manager or tool needs.
+	Removable []fieldpath.Path
 	// ManagedFields are the entries after the patch, and Kept is the edit of the spec. At most one of them is set.
 	ManagedFields []metav1.ManagedFieldsEntry
 	Kept          *spec.Kept

@@ -59,6 +59,7 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		return nil, err
 	}
 	change.Leftovers = t.leftovers
+	change.Removable = t.removable
 	return change, nil
 }
 
@@ -70,8 +71,8 @@ type taker struct {
 	manager string
 	changes []FieldChange
 	dropped *fieldpath.Set
-	// leftovers is Change.Leftovers.
-	leftovers []fieldpath.Path
+	// leftovers and removable become the fields of Change that have these names.
+	leftovers, removable []fieldpath.Path
 }
 
 // takeConflicts takes the selected conflicting fields, and the fields that conflict as a result.
@@ -141,7 +142,10 @@ func (t *taker) takeRemaining() error {
 		return err
 	}
 	untaken := entriesOf(current).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) }).AllFields()
-	t.leftovers = t.child.PartsOf(owned.Leaves().Intersection(untaken), fieldpath.NewSet())
+	added := owned.Leaves().Intersection(untaken)
+	inUse := entriesOf(current).Filter(func(e managedfields.Entry) bool { return !t.isSelected(e.Manager) }).AllFields()
+	t.leftovers = append(t.child.PartsOf(added), t.chosenRolloutLimits(added)...)
+	t.removable = t.child.RemovableParts(added, inUse)
 	owned = owned.RecursiveDifference(fieldpath.NewSet(t.leftovers...))
 	t.rewrite.Drop(owned, t.isSelected)
 
@@ -174,6 +178,16 @@ func (t *taker) takeRemaining() error {
 		note(item)
 	}
 	return nil
+}
+
+// chosenRolloutLimits returns maxSurge and maxUnavailable, if they are among the fields, not in the spec, and no defaults.
+func (t *taker) chosenRolloutLimits(fields *fieldpath.Set) []fieldpath.Path {
+	limits := managedfields.LeavesWithin(fields, fieldpath.MakePathOrDie("spec", "strategy", "rollingUpdate"))
+	return slices.DeleteFunc(limits, func(path fieldpath.Path) bool {
+		live := ownership.ValueAt(t.child.Live.Object, path)
+		_, isParent := live.(map[string]any)
+		return isParent || live == "25%" || t.child.IsDesired(path)
+	})
 }
 
 // take takes a conflicting field from its selected owners.

@@ -26,8 +26,8 @@ func (p Printer) NextSteps(plan *claims.Plan) {
 		if change.Failed {
 			failed = append(failed, change)
 		}
-		if len(change.Leftovers) > 0 {
-			command := conflicts.RemoveCommand(target, change.Child, change.Leftovers)
+		if len(change.Removable) > 0 {
+			command := conflicts.RemoveCommand(target, change.Child, change.Removable)
 			fmt.Fprintf(out, "%s keeps fields that are not in the spec. If they are not needed, remove them:\n  %s\n",
 				change.Child.Reference(), command)
 		}
