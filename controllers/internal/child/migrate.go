@@ -2,6 +2,7 @@ package child
 
 import (
 	"context"
+	"crypto/sha256"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -110,15 +111,38 @@ func (s *Set) hasOneTimeClaim(c *child) bool {
 	if !slices.ContainsFunc(c.live.GetManagedFields(), isOneTime) {
 		return false
 	}
+	digest := s.claimsDigest(c)
+	if digest == c.mem.withoutOneTimeClaim {
+		return false
+	}
+
 	intents, err := s.want.intents()
 	if err != nil {
 		return false // Plan reports the invalid spec
 	}
 	managed := managedfields.Recorded(c.live)
 	relevant := managed.Fields(record.Operator).Union(intents[c.ID].Fields())
-	return slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
-		return s.isOneTime(entry.Manager) && !entry.Fields.Leaves().Intersection(relevant).Empty()
-	})
+	for _, entry := range managed {
+		if s.isOneTime(entry.Manager) && !entry.Fields.Leaves().Intersection(relevant).Empty() {
+			return true
+		}
+	}
+	c.mem.withoutOneTimeClaim = digest
+	return false
+}
+
+// claimsDigest identifies the input of hasOneTimeClaim. The memo cannot do that, because it ignores other managers.
+func (s *Set) claimsDigest(c *child) Digest {
+	input := slices.Clone(s.want.spec[:])
+	for _, entry := range c.live.GetManagedFields() {
+		manager := managedfields.ManagerOf(&entry)
+		isRelevant := manager == record.Operator || s.isOneTime(manager)
+		if isRelevant && entry.FieldsV1 != nil {
+			input = append(input, entry.Manager...)
+			input = append(input, entry.FieldsV1.GetRawBytes()...)
+		}
+	}
+	return sha256.Sum256(input)
 }
 
 // lostOneTimeClaims returns the claims of one-time managers that only the first version of an object has.

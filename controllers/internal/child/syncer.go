@@ -131,6 +131,8 @@ type childMemory struct {
 	// pinned is when a retired autoscaler was pinned, and pinnedTo its count.
 	pinned   time.Time
 	pinnedTo int64
+	// withoutOneTimeClaim is the last claimsDigest for which there was nothing to absorb.
+	withoutOneTimeClaim Digest
 	// reorders counts how often the order of a list was restored for the current spec.
 	reorders int
 }

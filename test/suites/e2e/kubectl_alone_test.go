@@ -235,6 +235,7 @@ func (u *kubectlUser) releaseOverController(ctx context.Context) {
 func (u *kubectlUser) keepOneOfTwoVariables(ctx context.Context) {
 	const readAll = "kubectl get deployment/web --output=jsonpath='{.spec.template.spec.containers[0].env[*].value}'"
 	u.applySpec(ctx, "image: web:1, env: [{name: A, value: cold}]"+absorb)
+	u.run(ctx, "kubectl rollout restart deployment/web") // a one-time claim with nothing to absorb
 	u.run(ctx, "kubectl set env deployment/web A=hot DEBUG=1")
 	u.applySpec(ctx, "image: web:1, env: [{name: A, value: hot}]"+absorb)
 	u.applySpec(ctx, "image: web:1, env: [{name: A, value: warm}]"+absorb)
