@@ -90,11 +90,11 @@ var _ = Describe("A status field that another manager wrote", func() {
 			Expect(string(encoded)).To(ContainSubstring(value), "the other manager's value should not be overwritten")
 
 			By("causing and resolving a conflict on the Deployment, which changes other status fields")
-			scale(ctx, "dashboard", 4)
+			scale(ctx, "downscaler", 4)
 			rollOut(ctx)
 			Eventually(ctx, application).Should(HaveField("Status.Conflicts", ContainElements(
-				onStatus(field, "by-hand"), onDeployment(replicasField, "dashboard", byUpdate, "scale"))))
-			scale(ctx, "dashboard", 2)
+				onStatus(field, "by-hand"), onDeployment(replicasField, "downscaler", byUpdate, "scale"))))
+			scale(ctx, "downscaler", 2)
 			rollOut(ctx)
 			Eventually(ctx, application).Should(haveStatusConflicts(onStatus(field, "by-hand")))
 
