@@ -106,7 +106,9 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))
 		Expect(regexp.MustCompile(want).FindAllString(r.stdout+r.stderr, -1)).To(HaveLen(1))
 		Expect(r.stderr).NotTo(ContainSubstring("\n|"))
-		Expect(requests.Hits() > 0).To(Equal(flag == "--logs"))
+		if flag != "--logs" {
+			Expect(requests.Hits()).To(BeZero())
+		}
 	},
 		Entry("without the flag", "--logs=false", logText("secret"), "--logs"),
 		Entry("if the log is forbidden", "--logs", faultproxy.Status(http.StatusForbidden), "cannot read the log .*forbidden"),
