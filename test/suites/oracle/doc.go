@@ -10,7 +10,7 @@
 //
 //   - expect.go and check.go: the state that the children and the status must reach
 //   - transitions.go: the changes that a single write of the operator may make
-//   - sent.go: that the values which other managers have sent stay, whoever claims them later
+//   - sent.go: that the values which other managers have sent stay, even if their claims end
 //   - rest.go: that the operator then stays idle, even after a restart
 //
 // A failing program is reduced to the steps that are needed to fail, and printed in the format of the files in testdata.
