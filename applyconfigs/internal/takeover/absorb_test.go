@@ -97,6 +97,10 @@ func TestOnlyClaimsOnDesiredValuesAndTheirDefaultsAreTaken(t *testing.T) {
 		},
 		"the default pull policy": {updated: "image: a:1, imagePullPolicy: IfNotPresent", desired: "image: a:1"},
 		"another pull policy":     {updated: "image: a:1, imagePullPolicy: Always", desired: "image: a:1", kept: []string{"imagePullPolicy"}},
+		"another pull policy, which does not keep its container": {
+			updated: "}, {name: side, image: a:1, imagePullPolicy: Always", desired: "}, {name: side, image: a:1",
+			kept: []string{`.spec.template.spec.containers[name="side"].imagePullPolicy`},
+		},
 		"a port whose protocol the intent omits": {
 			updated: "ports: [{containerPort: 80, protocol: TCP}]", desired: "ports: [{containerPort: 80}]",
 		},
@@ -112,8 +116,8 @@ func TestOnlyClaimsOnDesiredValuesAndTheirDefaultsAreTaken(t *testing.T) {
 		},
 		"an equal value in a port that would be yielded, because another port has its name": {
 			applied: "ports: [{containerPort: 80, protocol: TCP}]",
-			updated: "ports: [{containerPort: 80, protocol: TCP, hostPort: 80}, {containerPort: 81, name: http}]",
-			desired: "ports: [{containerPort: 80, protocol: TCP, hostPort: 80, name: http}]",
+			updated: "image: a, ports: [{containerPort: 80, protocol: TCP, hostPort: 80}, {containerPort: 81, name: http}]",
+			desired: "image: a, ports: [{containerPort: 80, protocol: TCP, hostPort: 80, name: http}]",
 			kept: []string{
 				`ports[containerPort=80,protocol="TCP"].hostPort`, `ports[containerPort=81,protocol="TCP"]`,
 				`ports[containerPort=81,protocol="TCP"].containerPort`, `ports[containerPort=81,protocol="TCP"].name`,

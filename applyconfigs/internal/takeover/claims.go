@@ -80,16 +80,17 @@ func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) 
 	}
 	keptWithParents, keptAlone := fieldpath.NewSet(), fieldpath.NewSet()
 	for path := range owned.Leaves().Difference(matching).All() {
-		switch {
-		case ownership.IsKey(path) && managedfields.Holds(matching, path[:len(path)-1]):
-			// The key is released. The intent may omit one that has a default, such as the protocol of a port.
-		case HasDefault(path, valueAt) && isBesideMatch(path):
-			// The default is released, so that it leaves with the fields around it.
-		case mayBeChosenByServer(path) && isBesideMatch(path):
-			keptAlone.Insert(path.Copy()) // the value is protected, but does not keep a port or container that leaves the intent
-		default:
-			keptWithParents.Insert(path.Copy())
+		if ownership.IsKey(path) && managedfields.Holds(matching, path[:len(path)-1]) {
+			continue // the intent may omit a key that has a default, such as the protocol of a port
 		}
+		if HasDefault(path, valueAt) && isBesideMatch(path) {
+			continue // the default is released, so that it leaves with the fields around it
+		}
+		if mayBeChosenByServer(path) && isBesideMatch(path) {
+			keptAlone.Insert(path.Copy()) // the value is protected, but does not keep a port or container that leaves the intent
+			continue
+		}
+		keptWithParents.Insert(path.Copy())
 	}
 
 	released := fieldpath.NewSet()
