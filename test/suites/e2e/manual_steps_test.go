@@ -18,8 +18,8 @@ var _ = Describe("The manual's steps without the plugin", func() {
 
 	DescribeTable("adopt a Deployment and its Service unchanged, release, and back out without a loss", func(ctx context.Context, portName string) {
 		const readService = "kubectl get service/web --output=jsonpath='{.metadata.uid} {.spec}'"
-		u.write("old.yaml", `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {app: web}},
-  template: {metadata: {labels: {app: web}},
+		u.write("old.yaml", `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {app.kubernetes.io/name: web}},
+  spec: {replicas: 2, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
     spec: {containers: [{name: shop, image: shop:1.0, ports: [{containerPort: 8080, name: `+portName+`}]}]}}}}`)
 		u.run(ctx, "kubectl apply -f old.yaml && kubectl expose deployment/web --port=80 --target-port=8080")
 		pods := u.settledPods(ctx)
@@ -50,6 +50,7 @@ var _ = Describe("The manual's steps without the plugin", func() {
 		u.run(ctx, commands[last].Script)
 		Expect(u.run(ctx, "kubectl get appl --output=name")).To(BeEmpty())
 		Expect(u.run(ctx, "kubectl get deployment/web service/web --output=jsonpath='{..ownerReferences}'")).To(BeEmpty())
+		Expect(strings.Fields(u.run(ctx, "kubectl get deployment,service --selector=app.kubernetes.io/name=web --output=name"))).To(HaveLen(2))
 		Expect(u.settledPods(ctx)).To(And(HaveLen(2), ConsistOf(pods)))
 		Expect(u.run(ctx, readService)).To(Equal(service))
 	},
