@@ -76,7 +76,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 
 	details := fmt.Sprintf("%s. %s; or run %s", listConflicts(conflicts), strings.ToUpper(edit[:1])+edit[1:], resolveCommand(app))
 	message := fmt.Sprintf("%s was not updated, so %s are blocked: %s", result.Describe(), blocked, details)
-	namesOneField := len(conflicts) == 1 && result.Conflicts[0].Against == ""
+	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
 	if !namesOneField || len(message) <= shortMessage {
 		return message
 	}
