@@ -7,6 +7,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -125,6 +126,18 @@ var _ = Describe("Another manager's value stays", func() {
 		Expect(get(ctx, &autoscalingv1.HorizontalPodAutoscaler{}).Spec.TargetCPUUtilizationPercentage).To(HaveValue(BeEquivalentTo(40)))
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("A conflict blocks every release"))
+	})
+
+	It("if it was patched through autoscaling/v1 into a field that the spec lacks, and the import is repeated", func(ctx SpecContext) {
+		const autoscaled = "{image: a:1, autoscaling: {maxReplicas: 4, targetCPUUtilizationPercentage: 70"
+		givenSynced(ctx, autoscaled+"}}")
+		edit(ctx, "kubectl-patch", get(ctx, &autoscalingv1.HorizontalPodAutoscaler{}),
+			`metadata: {annotations: {autoscaling.alpha.kubernetes.io/behavior: '{"ScaleDown": {"StabilizationWindowSeconds": 600,
+				"SelectPolicy": "Max", "Policies": [{"Type": "Pods", "Value": 1, "PeriodSeconds": 60}]}}'}}`)
+		succeeds(ctx, "import", "web", "--adopt", "--yes")
+		givenHandled(ctx, autoscaled+", behavior: {scaleDown: {stabilizationWindowSeconds: 60}}}}")
+		Expect(get(ctx, &autoscalingv2.HorizontalPodAutoscaler{}).Spec.Behavior.ScaleDown.StabilizationWindowSeconds).
+			To(HaveValue(BeEquivalentTo(600)))
 	})
 })
 

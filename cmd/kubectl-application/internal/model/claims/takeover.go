@@ -30,8 +30,9 @@ type Takeover struct {
 func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, spare func(managedfields.Manager) bool) *Takeover {
 	managed := entriesOf(child)
 	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
+	matchesSpec := reflect.DeepEqual(child.Live.Object["spec"], defaulted.Object["spec"])
 	for _, entry := range managed {
-		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" && matchesSpec(child.Live, defaulted) {
+		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" && matchesSpec {
 			// Also take fields that exist only in the entry's API version, such as the CPU target of autoscaling/v1.
 			// They have another path in the live version, and would conflict there. Their values cannot be compared
 			// one by one, so any difference from the spec may be theirs.
@@ -71,17 +72,6 @@ func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstruc
 		}
 	})
 	return matching
-}
-
-// matchesSpec reports whether a live object has the value of each field in the spec of the defaulted one.
-func matchesSpec(live, defaulted *unstructured.Unstructured) bool {
-	desired, _ := defaulted.Object["spec"].(map[string]any)
-	for name, value := range desired {
-		if !reflect.DeepEqual(value, ownership.ValueAt(live.Object, fieldpath.MakePathOrDie("spec", name))) {
-			return false
-		}
-	}
-	return true
 }
 
 // fieldsIn returns the subset of fields that exist in the object.
