@@ -22,12 +22,14 @@ nodeSelector:
 tolerations: []
 affinity: {}
 priorityClassName: ""
-# Extra labels and annotations of the pods. Their values are text, so quote "false" or use --set-string.
-# The two labels of the Deployment's selector cannot be overridden.
+# Extra labels and annotations of the pods. Their values are text, so quote "false" in a values file.
+# On the command line, use --set-string 'podAnnotations.sidecar\.istio\.io/inject=false'.
+# The selector's labels, app.kubernetes.io/name and app.kubernetes.io/component, cannot be overridden.
 podLabels: {}
 podAnnotations: {}
 # On OpenShift, set runAsUser and runAsGroup to null, so that the cluster chooses them. The other defaults cannot be removed.
-# If you set another key with --reuse-values, and the installed chart lacked this value, set those two as well.
+# With --reuse-values from a chart that lacked podSecurityContext, setting another key, such as fsGroup, also removes
+# runAsUser and runAsGroup. Set both to 65532 to keep them.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
