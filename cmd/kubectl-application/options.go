@@ -42,7 +42,20 @@ func flagUsages(flags *pflag.FlagSet) string {
 			short.AddFlag(flag)
 		}
 	})
-	return short.FlagUsages() + long.FlagUsages()
+	return plainUsages(short) + plainUsages(long)
+}
+
+// plainUsages is FlagUsages without the "[=true|false]" that pflag prints after every Boolean flag.
+func plainUsages(flags *pflag.FlagSet) string {
+	plain := &pflag.FlagSet{SortFlags: true}
+	flags.VisitAll(func(flag *pflag.Flag) {
+		shown := *flag
+		if flag.Value.Type() == "bool" {
+			shown.Value = struct{ pflag.Value }{flag.Value} // hides the method IsBoolFlag
+		}
+		plain.AddFlag(&shown)
+	})
+	return plain.FlagUsages()
 }
 
 func newOptionsCommand() *cobra.Command {
@@ -54,7 +67,7 @@ func newOptionsCommand() *cobra.Command {
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := fmt.Fprint(cmd.OutOrStdout(), "These options can be given to any command:\n\n"+cmd.Root().PersistentFlags().FlagUsages())
+			_, err := fmt.Fprint(cmd.OutOrStdout(), "These options can be given to any command:\n\n"+plainUsages(cmd.Root().PersistentFlags()))
 			return err
 		},
 	}

@@ -16,7 +16,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -68,7 +67,7 @@ func (a *Arena) ServeFlipper(ctx context.Context) (*harness.Webhook, error) {
 	return a.ServeMutating(ctx, a.Namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 		response := &admissionv1.AdmissionResponse{Allowed: true}
 		if strings.HasPrefix(request.Name, flipped) {
-			response.PatchType = ptr.To(admissionv1.PatchTypeJSONPatch)
+			response.PatchType = new(admissionv1.PatchTypeJSONPatch)
 			response.Patch = fmt.Appendf(nil,
 				`[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "registry.example/flip:%d"}]`, n.Add(1))
 		}

@@ -109,7 +109,7 @@ func (s surface) addCobraFlags(prefix, help string) {
 			valueType = "choice"
 		}
 		s[prefix+" "+name] = flagProperties(valueType, match[5])
-		if implied != "" {
+		if implied != "" && implied != "true|false" { // pflag prints the latter for every Boolean flag
 			s[prefix+" "+name] += " without-value=" + implied
 		}
 		if shorthand != "" {
