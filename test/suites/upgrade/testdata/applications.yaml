@@ -189,6 +189,19 @@ absorbing:
   - scale deployment/absorbing --replicas=3
   - scale deployment/absorbing --replicas=2
 
+# kubectl still owns the default pull policy of a volume that has left the spec. The upgrade must not start that release.
+blocked-by-default:
+  notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3, v0.1.0-alpha.4, v0.1.0-alpha.5, v0.1.0-alpha.6, v0.1.0-alpha.7, v0.1.0-alpha.8, v0.1.0-alpha.9]
+  spec: {image: registry.example/web:1, hotfixPolicy: Absorb}
+  kubectl:
+  - patch deployment/blocked-by-default --patch={"spec":{"template":{"spec":{"volumes":[{"name":"model","image":{"reference":"m:1"}}]}}}}
+  - patch appl/blocked-by-default --type=merge --patch={"spec":{"volumes":[{"name":"model","image":{"reference":"m:1"}}]}}
+  - wait appl/blocked-by-default --for=condition=Ready --timeout=3m
+  - patch appl/blocked-by-default --type=merge --patch={"spec":{"volumes":null}}
+  notReady: FieldConflict
+  remedy:
+  - patch deployment/blocked-by-default --patch={"spec":{"template":{"spec":{"volumes":null}}}}
+
 # The Deployment lacks an added empty struct until its pods change.
 left-out-struct:
   notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3, v0.1.0-alpha.4, v0.1.0-alpha.5, v0.1.0-alpha.6, v0.1.0-alpha.7, v0.1.0-alpha.8]
