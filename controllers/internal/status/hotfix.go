@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -29,7 +31,10 @@ func areOneTime(conflicts []ownership.Conflict) bool {
 // isSyncedFromGit reports whether Argo CD or Flux would undo an edit of the Application. If that edit had ended the claim
 // on a hotfix, the operator would then roll out the value that the hotfix has replaced.
 func isSyncedFromGit(app *v1alpha1.Application) bool {
-	return app.Annotations[record.ArgoCDTrackingAnnotation] != "" ||
+	// Argo CD can also track by a label that charts set too. Only its field manager reveals it then.
+	isArgoCD := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == "argocd-controller" }
+	return slices.ContainsFunc(app.ManagedFields, isArgoCD) ||
+		app.Annotations[record.ArgoCDTrackingAnnotation] != "" ||
 		app.Labels[record.FluxKustomizationLabel] != "" ||
 		app.Labels[record.FluxHelmReleaseLabel] != ""
 }
@@ -37,10 +42,6 @@ func isSyncedFromGit(app *v1alpha1.Application) bool {
 // commitToGit returns the advice for an Application that is synced from Git.
 func commitToGit(change string) string {
 	return "Commit " + change + " to Git, and do not edit the Application"
-}
-
-func resolveCommand(app *v1alpha1.Application) string {
-	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
 }
 
 // hotfixMessage describes conflicts that interactive clients have caused: their effect, the edit that ends them, and the
@@ -62,6 +63,12 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 			steps = append(steps, "either "+way+" or undo the change")
 		case conflict.IsRepeated():
 			steps = append(steps, removeDuplicates)
+		case needsRemovedField(result.Intent, conflict):
+			part := partToRemove(result.Intent, conflict)
+			if managedfields.IsWithin(conflict.AgainstPath, part) {
+				conflicts[i].Against = "" // the step names the removed part
+			}
+			steps = append(steps, "remove all of "+displayPath(part.String())+" from the "+result.Kind+" too")
 		case conflict.Against != "": // two different fields exclude each other
 			steps = append(steps, "change one of the two fields")
 		case targetsOwnNumber(app, sources, result, conflict):
@@ -74,7 +81,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 	}
 	edit := hotfixEdit(app, result, firstOf(slices.Compact(steps), maxNamedConflicts), needsEqualValues)
 
-	details := fmt.Sprintf("%s. %s; or run %s", listConflicts(conflicts), strings.ToUpper(edit[:1])+edit[1:], resolveCommand(app))
+	details := listConflictsWith(result.Intent, conflicts) + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
 	message := fmt.Sprintf("%s was not updated, so %s are blocked: %s", result.Describe(), blocked, details)
 	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
 	if !namesOneField || len(message) <= shortMessage {
@@ -82,6 +89,27 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 	}
 	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
 	return fmt.Sprintf("%s of %s are blocked: %s", subject, result.Describe(), details)
+}
+
+// needsRemovedField reports whether a conflicting field is invalid without a field that has left the spec.
+func needsRemovedField(intent *ownership.Intent, conflict ownership.Conflict) bool {
+	return intent != nil && conflict.AgainstPath != nil && !managedfields.Holds(intent.Fields(), conflict.AgainstPath)
+}
+
+// partToRemove returns the part of a child that has to leave along with a removed field, such as the rest of a probe.
+func partToRemove(intent *ownership.Intent, conflict ownership.Conflict) fieldpath.Path {
+	part := foreignPart(conflict.Path, intent.Fields())
+	if managedfields.IsWithin(conflict.AgainstPath, part) {
+		return part
+	}
+
+	// If an added container mounts a removed volume, only the mount has to leave.
+	for n := len(conflict.Path); n > len(part); n-- {
+		if conflict.Path[n-1].Key != nil {
+			return conflict.Path[:n]
+		}
+	}
+	return part
 }
 
 // hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied.

@@ -26,7 +26,7 @@ func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result
 	if len(result.Conflicts) > 0 && areOneTime(result.Conflicts) {
 		return hotfixMessage(app, sources, result)
 	}
-	parts := []string{result.Describe() + " was not updated: " + listConflicts(result.Conflicts), advice(sources, result)}
+	parts := []string{result.Describe() + " was not updated: " + listConflictsWith(result.Intent, result.Conflicts), advice(sources, result)}
 	isOwnNumber := func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }
 	if slices.ContainsFunc(firstOf(result.Conflicts, maxConflicts), isOwnNumber) {
 		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)
@@ -34,7 +34,7 @@ func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result
 	if isSyncedFromGit(app) {
 		parts = append(parts, commitToGit("any change of the spec"))
 	}
-	return sentences(append(parts, "To keep or take the fields, run "+resolveCommand(app))...)
+	return sentences(parts...) + toResolveRun + resolveCommand(app)
 }
 
 // maxShown bounds the length of a field's path in a message, in bytes.
@@ -57,7 +57,7 @@ func mutatedMessage(result *outcome.Result) string {
 // yieldMessage names the yielded fields, with a remedy for those that no manager will release.
 func yieldMessage(sources *desired.Sources, result *outcome.Result) string {
 	parts := []string{fmt.Sprintf("%s matches the spec except for fields that conflictPolicy Yield leaves to their managers: %s",
-		result.Describe(), listConflicts(result.Conflicts))}
+		result.Describe(), listConflictsWith(result.Intent, result.Conflicts))}
 	abandoned := abandoned(result)
 	valueAt, each := liveValues(result), "Each field"
 	for _, field := range firstOf(abandoned, maxNamedConflicts) {
@@ -90,11 +90,14 @@ func ownershipLost(result *outcome.Result) bool {
 func ownershipLostMessage(result *outcome.Result) string {
 	return fmt.Sprintf("A client cleared metadata.managedFields of %s, so the owners of these fields are unknown and they were not updated: %s. "+
 		"For each field, "+takeField+", or write the desired value to the live object yourself, for instance with kubectl edit",
-		result.Describe(), listConflicts(result.Conflicts))
+		result.Describe(), listConflictsWith(result.Intent, result.Conflicts))
 }
 
 // listConflicts formats conflicting fields, each with all its managers, in a stable order.
-func listConflicts(conflicts []ownership.Conflict) string {
+func listConflicts(conflicts []ownership.Conflict) string { return listConflictsWith(nil, conflicts) }
+
+// listConflictsWith is like listConflicts, but distinguishes the fields of a child's intent from those that have left it.
+func listConflictsWith(intent *ownership.Intent, conflicts []ownership.Conflict) string {
 	fields := ownership.GroupByField(conflicts)
 	parts := make([]string, 0, len(fields))
 	for i, field := range fields {
@@ -103,8 +106,13 @@ func listConflicts(conflicts []ownership.Conflict) string {
 			break
 		}
 		part := displayPath(field.Field) + " " + ownedBy(field.Conflicts)
-		if against := field.Conflicts[0].Against; against != "" {
-			part += fmt.Sprintf(", and excludes the desired %s", displayPath(against))
+		switch first := field.Conflicts[0]; {
+		case first.Against == "":
+			// The conflict concerns no second field.
+		case needsRemovedField(intent, first):
+			part += ", and prevents the removal of " + displayPath(first.Against)
+		default:
+			part += ", and excludes the desired " + displayPath(first.Against)
 		}
 		parts = append(parts, part)
 	}

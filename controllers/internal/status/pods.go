@@ -17,7 +17,7 @@ func AddPodFailure(status *v1alpha1.ApplicationStatus, cause string) {
 	}
 	message := sentences(podhealth.PhrasePodsUnavailable+cause, ready.Message)
 	if !meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionSynced) { // a blocked update comes first, since it may be the fix
-		message = sentences(ready.Message, podhealth.PhrasePodsUnavailable+cause)
+		message = withCommandLast(sentences(ready.Message, podhealth.PhrasePodsUnavailable+cause))
 	}
 	message = printable.Line(message, maxMessage)
 	if stalled := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionStalled); stalled != nil &&

@@ -227,7 +227,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		synced.message = sentences(inSyncMessage(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
-	synced.message = sentences(synced.message, paused, synced.hint)
+	synced.message = withCommandLast(sentences(synced.message, paused, synced.hint))
 
 	// A warning about later conflicts would bury the remedy for the current one.
 	if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Conflict }) {
@@ -258,7 +258,7 @@ func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcom
 	s = state{status: falseStatus, message: result.Message}
 	conflicts := ""
 	if len(result.Conflicts) > 0 {
-		conflicts = "Current conflicts: " + listConflicts(result.Conflicts)
+		conflicts = "Current conflicts: " + listConflictsWith(result.Intent, result.Conflicts)
 	}
 	if ownershipLost(result) && result.Outcome != outcome.Paused && result.Outcome != outcome.Rejected {
 		return state{status: falseStatus, reason: v1alpha1.ReasonOwnershipLost, message: ownershipLostMessage(result), stalled: true}

@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"cmp"
 	"fmt"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,6 +18,8 @@ type rejectionCase struct {
 	// conflict is the path of that manager's field, and against is the path of the desired field that it excludes.
 	before, theirs, after string
 	conflict, against     string
+	// relation joins the two paths in the message, if the second field has left the spec.
+	relation string
 }
 
 const podTemplate = "\nspec:\n  template:\n    spec:\n      "
@@ -36,7 +39,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 			write(ctx, spec("Abort", "registry.example/web:1", r.after))
 			Eventually(ctx, application).Should(haveConflicts(conflict))
 			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-				ContainSubstring("%s is owned by %q (Apply), and excludes the desired %s", r.conflict, "other", r.against)))
+				ContainSubstring("%s is owned by %q (Apply), and %s %s", r.conflict, "other", cmp.Or(r.relation, "excludes the desired"), r.against)))
 
 			By("pausing the Application")
 			write(ctx, spec("Abort", "registry.example/web:1", "paused: true, "+r.after))
@@ -69,12 +72,14 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 			theirs:   podTemplate + "containers: [{name: sidecar, image: registry.example/sidecar, volumeMounts: [{name: data, mountPath: /data}]}]",
 			conflict: `.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].name`,
 			against:  `.spec.template.spec.volumes[name="data"].emptyDir`,
+			relation: "prevents the removal of",
 		}),
 		Entry("a resource limit on a container that is removed from the spec", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar}]}}}}",
 			theirs:   podTemplate + "containers: [{name: sidecar, resources: {limits: {memory: 64Mi}}}]",
 			conflict: `.spec.template.spec.containers[name="sidecar"].resources.limits.memory`,
 			against:  `.spec.template.spec.containers[name="sidecar"].image`,
+			relation: "prevents the removal of",
 		}),
 		Entry("a localhost seccomp profile when the spec changes the profile type", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {securityContext: {seccompProfile: {type: Localhost, localhostProfile: a.json}}}}}}",
@@ -120,6 +125,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 			after:    "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy}]}}}}",
 			conflict: `.spec.template.spec.initContainers[name="proxy"].startupProbe.exec.command`,
 			against:  `.spec.template.spec.initContainers[name="proxy"].restartPolicy`,
+			relation: "prevents the removal of",
 		}),
 	)
 

@@ -63,6 +63,8 @@ type Conflict struct {
 	isRepeated bool
 	// isLostItem is set for a list item that a client-side patch drops or merges.
 	isLostItem bool
+	// preventsRemoval is set if Excludes has left the spec.
+	preventsRemoval bool
 }
 
 // isRejection reports whether the API server rejects a desired field because of this field. Only the operator's status
@@ -139,6 +141,7 @@ func describe(child *children.Child, managed managedfields.Entries, field owners
 	conflict.Live, conflict.Desired = child.LiveAt(conflict.Path), child.DesiredAt(conflict.Path)
 	if conflict.Excludes != "" {
 		conflict.Desired = child.DesiredAt(conflict.against)
+		conflict.preventsRemoval = !child.IsDesired(conflict.against)
 	}
 	for _, c := range field.Conflicts {
 		conflict.Owners = append(conflict.Owners, newOwner(c, cmp.Or(timeOf(managed, c), reportedSince(child.App, conflict.Kind, c))))

@@ -30,11 +30,13 @@ func (c Report) Notes() []string {
 			notes = append(notes, conflict.effect(n, firm[conflict.Reference()]))
 			counts[conflict.Reference()] = 0
 		}
-		if conflict.Excludes != "" {
+		switch {
+		case conflict.preventsRemoval:
+			notes = append(notes, fmt.Sprintf("%s prevents the removal of %s", conflict.Field, conflict.Excludes))
+		case conflict.Excludes != "":
 			notes = append(notes, fmt.Sprintf("%s excludes the desired %s", conflict.Field, conflict.Excludes))
-		}
-		if conflict.isRejection() {
-			notes = append(notes, conflict.Field+" excludes another desired field: \"kubectl application status\" says which")
+		case conflict.isRejection():
+			notes = append(notes, conflict.Field+" excludes a change of another field: \"kubectl application status\" says which")
 		}
 		for _, owner := range conflict.Owners {
 			if advice := owner.Advice(); advice != "" && !slices.Contains(notes, advice) {

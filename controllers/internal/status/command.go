@@ -1,0 +1,35 @@
+package status
+
+import (
+	"regexp"
+	"strings"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// The phrases that introduce the command: as an alternative to an edit, and as a sentence of its own.
+const (
+	orRun        = "; or run "
+	toResolveRun = ". To keep or take the fields, run "
+)
+
+var introducedCommand = regexp.MustCompile(
+	"(?:" + orRun + "|" + regexp.QuoteMeta(toResolveRun) + ")(kubectl application resolve [-.a-z0-9]+ --namespace=[-a-z0-9]+)")
+
+func resolveCommand(app *v1alpha1.Application) string {
+	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
+}
+
+// withCommandLast moves the resolve command to the end of a message, where no full stop is copied along with it.
+func withCommandLast(message string) string {
+	matches := introducedCommand.FindAllStringSubmatch(message, -1)
+	if len(matches) == 0 {
+		return message
+	}
+	last := matches[len(matches)-1]
+	phrase, command := last[0], last[1]
+	if !strings.HasSuffix(message, phrase) {
+		phrase = toResolveRun + command
+	}
+	return introducedCommand.ReplaceAllLiteralString(message, "") + phrase
+}

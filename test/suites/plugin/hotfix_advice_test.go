@@ -1,0 +1,49 @@
+package plugin
+
+import (
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+)
+
+var _ = Describe("The advice on a hotfix", func() {
+	DescribeTable("for an Application with an instance label", func(ctx SpecContext, manager, advice string) {
+		labelled := strings.Replace(manifest(absorbing("image: a:1")), "name: web", "name: web, labels: {app.kubernetes.io/instance: shop}", 1)
+		Expect(env.ApplyYAML(ctx, manager, namespace, labelled)).To(Succeed())
+		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix")
+		awaitConflicts(ctx)
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
+	},
+		Entry("is to commit if Argo CD has applied it", "argocd-controller", "Commit the live value to Git"),
+		Entry("is to edit the spec if Helm has applied it", "helm", "Give the spec and the Deployment the same value"),
+	)
+
+	DescribeTable("names the whole part to remove, and the release then goes out:", func(ctx SpecContext, fields, hotfix, part, removal string) {
+		givenSynced(ctx, absorbing("image: a:1, "+fields))
+		edit(ctx, "kubectl-patch", theDeployment(ctx), containerPatch(hotfix))
+		givenHandled(ctx, absorbing("image: a:2"))
+		Expect(theApplication(ctx).Status.Message).To(And(
+			ContainSubstring(`Remove all of .spec.template.spec.containers[name="app"].%s from the Deployment too`, part),
+			Not(ContainSubstring("desired"))))
+		Expect(plugin(ctx, "conflicts", "web").stdout).To(And(ContainSubstring(part), Not(ContainSubstring("desired"))))
+
+		edit(ctx, "kubectl-patch", theDeployment(ctx), containerPatch(removal))
+		Eventually(ctx, theContainer).Should(HaveField("Image", "a:2"))
+	},
+		Entry("a probe with a patched timeout",
+			"livenessProbe: {httpGet: {port: 80}}", "livenessProbe: {timeoutSeconds: 5}", "livenessProbe", "livenessProbe: null"),
+		Entry("a probe with a patched path",
+			"livenessProbe: {httpGet: {port: 80}}", "livenessProbe: {httpGet: {path: /x}}", "livenessProbe", "livenessProbe: null"),
+		Entry("a patched mount of a volume that has left the spec", "volumes: [{name: data, emptyDir: {}}]",
+			"volumeMounts: [{name: data, mountPath: /data}]", `volumeMounts[mountPath="/data"]`, "volumeMounts: null"),
+	)
+
+	It("ends in the command while the pods fail", withControllers, func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: a:1}")
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=does-not-exist:1")
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring("cannot pull")))
+		Expect(theApplication(ctx).Status.Message).To(HaveSuffix("run kubectl application resolve web --namespace=" + namespace))
+	})
+})
