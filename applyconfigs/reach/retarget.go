@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
@@ -90,7 +91,7 @@ func ownFields(types apimanagedfields.TypeConverter, intent *ownership.Intent, l
 	object.SetName(live.GetName())
 	own, err := ownership.NewIntent(types, intent.Manager(), object)
 	if err == nil {
-		own, err = own.WithLive(live, managedfields.Recorded(live).Fields(intent.Manager()).Leaves())
+		own, err = own.WithLive(live, planner.OwnValues(managedfields.Recorded(live), intent.Manager()))
 	}
 	if err != nil {
 		return nil, err

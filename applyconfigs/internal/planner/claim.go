@@ -3,6 +3,7 @@ package planner
 import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
@@ -19,6 +20,12 @@ func (s *state) claimSteps(claimed *fieldpath.Set) ([]*ownership.Intent, error) 
 	if err != nil {
 		return nil, err
 	}
-	step, err := empty.WithLive(s.live, claimed.Union(s.managed.Fields(s.self).Leaves()))
+	step, err := empty.WithLive(s.live, claimed.Union(OwnValues(s.managed, s.self)))
 	return []*ownership.Intent{step}, err
+}
+
+// OwnValues returns the fields whose live values a manager can repeat without claiming those of other managers. It omits
+// a struct that the manager has applied empty, and that another manager has filled.
+func OwnValues(managed managedfields.Entries, self managedfields.Manager) *fieldpath.Set {
+	return managed.Fields(self).Intersection(managed.AllFields().Leaves())
 }

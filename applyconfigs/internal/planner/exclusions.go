@@ -97,7 +97,7 @@ func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion
 	if len(s.rules) == 0 { // the rules of a kind know which parts are valid without a field
 		drop = s.wholeNewParts(drop)
 	}
-	kept, own := fieldpath.NewSet(), s.managed.Fields(s.self)
+	kept, own := fieldpath.NewSet(), OwnValues(s.managed, s.self)
 	obstacle.Union(drop).Iterate(func(place fieldpath.Path) {
 		for _, path := range managedfields.LeavesWithin(own, place) {
 			kept.Insert(path)
