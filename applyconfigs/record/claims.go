@@ -31,11 +31,6 @@ func Move(intent *ownership.Intent, live metav1.Object, claims managedfields.Ent
 	return takeover.Move(live, claims, claims.AllFields(), to, intent.GroupVersionKind().GroupVersion())
 }
 
-// IsDefault reports whether a live value is an empty map, or a default that the API server gives a pod template or a
-// Service port. A manager that updates an object owns these defaults, although it has not sent them. The default of a
-// pull policy depends on the image, so both Always and IfNotPresent count.
-func IsDefault(path fieldpath.Path, live any) bool { return takeover.IsDefault(path, live) }
-
 // Replace returns the JSON patch that replaces the managedFields of an object. It is valid for the resourceVersion of
 // live only.
 func Replace(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, error) {

@@ -4,10 +4,11 @@ import (
 	"errors"
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/internal/takeover"
+	"mycompany.io/application-operator/applyconfigs/internal/serverdefault"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
@@ -24,10 +25,7 @@ func Removed(before, after ownership.Object) (managedfields.Entries, error) {
 	if err := errors.Join(beforeErr, afterErr); err != nil {
 		return nil, fmt.Errorf("reading the values of %s: %w", before.GetName(), err)
 	}
-	valueBefore := func(path fieldpath.Path) (any, bool) {
-		value := ownership.ValueAt(was, path)
-		return value, value != nil
-	}
+	values := serverdefault.In(serverdefault.Deployment, was) // a typed object has no kind, and the defaults of a port apply to any
 
 	managed := managedfields.Recorded(before)
 	own := managed.Fields(Operator)
@@ -38,7 +36,7 @@ func Removed(before, after ownership.Object) (managedfields.Entries, error) {
 			if ownership.IsKey(path) || managedfields.Holds(own, path) || !lacksItemOf(is, path) {
 				continue
 			}
-			if ownership.ValueAt(was, path) != nil && !takeover.HasDefault(path, valueBefore) {
+			if values.ValueAt(path) != nil && !values.HasDefault(path) && !isMovedNodePort(was, is, path) {
 				lost.Insert(path)
 			}
 		}
@@ -55,6 +53,24 @@ func lacksItemOf(object map[string]any, path fieldpath.Path) bool {
 	for i, element := range path {
 		if element.Key != nil && ownership.ValueAt(object, path[:i+1]) == nil {
 			return true
+		}
+	}
+	return false
+}
+
+// isMovedNodePort reports whether a field is a node port that the API server passes on to a new port of the same name.
+func isMovedNodePort(was, is map[string]any, path fieldpath.Path) bool {
+	if !path[len(path)-1].Equals(fieldpath.FieldNameElement("nodePort")) {
+		return false
+	}
+	if ownership.ValueAt(is, fieldpath.MakePathOrDie("spec", "type")) == string(corev1.ServiceTypeClusterIP) {
+		return false
+	}
+	former, _ := ownership.ValueAt(was, path[:len(path)-1]).(map[string]any)
+	ports, _ := ownership.ValueAt(is, fieldpath.MakePathOrDie("spec", "ports")).([]any)
+	for _, item := range ports {
+		if port, _ := item.(map[string]any); port["name"] == former["name"] {
+			return port["nodePort"] == nil || port["nodePort"] == former["nodePort"] // a prediction without a dry run has none
 		}
 	}
 	return false

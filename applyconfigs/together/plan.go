@@ -134,6 +134,12 @@ func (in *Input) migrated() (ownership.Object, error) {
 			return nil, err
 		}
 	}
+
+	// One-time managers lose the values that the spec has. A spec that omits a field has its default.
+	live, err = takeover.DropDefaults(in.Types, in.Intent, live, in.isOneTime)
+	if err != nil {
+		return nil, err
+	}
 	live, _, err = takeover.TakeEqual(in.Types, in.Intent, live, in.isOneTime)
 	return live, err
 }

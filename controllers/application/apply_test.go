@@ -92,6 +92,34 @@ func TestStaleSpecAbsorbsNoHotfix(t *testing.T) {
 	}
 }
 
+func TestSharedClaimIsAbsorbedBeforeItsFieldLeavesTheSpec(t *testing.T) {
+	r, s, _ := newReconciler(t)
+	app := fixture.App()
+	app.Spec.PodAnnotations = map[string]string{"debug": "on"}
+	atRest(t, r, s, app)
+	claimInTemplate(s, "kubectl-patch", `{"f:metadata":{"f:annotations":{"f:debug":{}}}}`)
+
+	app.Spec.PodAnnotations = nil
+	app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
+	if _, err := reconcileOnce(t, r); err != nil || s.requests[0] != "patch Deployment" {
+		t.Errorf("requests %v, %v", s.requests, err)
+	}
+}
+
+// Only the value changes, while the spec and managedFields stay the same.
+func TestClaimIsAbsorbedOnceItsValueReturnsToTheDefault(t *testing.T) {
+	r, s := appAtRest(t, false)
+	s.cached["Application"].(*v1alpha1.Application).Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
+	deployment := claimInTemplate(s, "kubectl-edit", `{"f:spec":{"f:terminationGracePeriodSeconds":{}}}`)
+	for _, seconds := range []int64{60, 30} {
+		deployment.Spec.Template.Spec.TerminationGracePeriodSeconds = &seconds
+		isDefault := seconds == 30
+		if _, err := reconcileOnce(t, r); err != nil || s.received("patch Deployment") != isDefault {
+			t.Errorf("%d seconds: requests %v, %v", seconds, s.requests, err)
+		}
+	}
+}
+
 // claimInTemplate makes a manager an owner of fields of the cached Deployment's pod template, and returns that Deployment.
 func claimInTemplate(s *server, manager, fields string) *appsv1.Deployment {
 	entry := fixture.OwnedFields(manager, byUpdate, `{"f:spec":{"f:template":`+fields+`}}`)

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"unicode"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/internal/serverdefault"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
@@ -128,31 +128,21 @@ type rejection struct {
 // not blamed for a rejection: the creator of the object owns them without having set them.
 func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	found := fieldpath.NewSet()
-	for _, d := range alwaysDefaulted {
-		if r.merged.Value(d.path) == d.value && !slices.ContainsFunc(yielded, func(c ownership.Conflict) bool { return c.Path.Equals(d.path) }) {
-			found.Insert(d.path)
+	values := serverdefault.Object{Kind: serverdefault.Deployment, ValueAt: r.merged.Value}
+	for path := range alwaysDefaulted.All() {
+		isYielded := slices.ContainsFunc(yielded, func(c ownership.Conflict) bool { return c.Path.Equals(path) })
+		if values.HasDefault(path) && !isYielded {
+			found.Insert(path.Copy())
 		}
 	}
 	return found
 }
 
 // alwaysDefaulted are the fields that constrain other fields and always get a default, so removing them does not help.
-var alwaysDefaulted = []struct {
-	path  fieldpath.Path
-	value any
-}{
-	{fieldpath.MakePathOrDie("spec", "progressDeadlineSeconds"), int64(600)},
-	{fieldpath.MakePathOrDie("spec", "template", "spec", "terminationGracePeriodSeconds"), int64(corev1.DefaultTerminationGracePeriodSeconds)},
-}
-
-func isAlwaysDefaulted(path fieldpath.Path) bool {
-	for _, d := range alwaysDefaulted {
-		if d.path.Equals(path) {
-			return true
-		}
-	}
-	return false
-}
+var alwaysDefaulted = fieldpath.NewSet(
+	fieldpath.MakePathOrDie("spec", "progressDeadlineSeconds"),
+	fieldpath.MakePathOrDie("spec", "template", "spec", "terminationGracePeriodSeconds"),
+)
 
 // findOthers indexes the fields of other managers, except for the defaults.
 func (r *rejection) findOthers(defaults *fieldpath.Set) {
@@ -380,7 +370,7 @@ func (r *rejection) ownedByOthers(part fieldpath.Path, selected func(fieldpath.P
 func (r *rejection) unownedObstacle(at fieldpath.Path, words []string) fieldpath.Path {
 	for n := len(at); n > 0 && len(words) > 0; n-- {
 		for _, path := range managedfields.LeavesWithin(r.unowned, at[:n]) {
-			if !ownership.IsKey(path) && mentioned(path, n, words) && !isAlwaysDefaulted(path) {
+			if !ownership.IsKey(path) && mentioned(path, n, words) && !alwaysDefaulted.Has(path) {
 				return path
 			}
 		}

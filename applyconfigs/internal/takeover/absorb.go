@@ -45,11 +45,11 @@ func DropShared(intent *ownership.Intent, live ownership.Object, selected func(m
 	if len(candidates) == 0 {
 		return live, nil
 	}
-	valueAt, err := intent.LiveValues(live)
+	values, err := liveValues(intent, live)
 	if err != nil {
 		return nil, err
 	}
-	claims := reduce(candidates, intent.Fields().Union(owned), owned.Has, valueAt)
+	claims := reduce(candidates, intent.Fields().Union(owned), owned.Has, values)
 	if len(claims) == 0 {
 		return live, nil
 	}

@@ -20,6 +20,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
+const container = `.spec.template.spec.containers[name="app"]`
+
 var (
 	converter = applyconfigurations.NewTypeConverter(clientgoscheme.Scheme)
 	applier   = managedfields.Applier("operator")

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
+	"mycompany.io/application-operator/applyconfigs/internal/serverdefault"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
@@ -31,14 +32,14 @@ func Claims(
 	if err != nil {
 		return nil, err
 	}
-	valueAt, err := intent.LiveValues(live)
+	values, err := liveValues(intent, live)
 	if err != nil {
 		return nil, err
 	}
 	matches := func(path fieldpath.Path) bool {
 		return fields.Has(path) && intent.Fields().Has(path) && !managedfields.Holds(difference.Changed, path)
 	}
-	return reduce(candidates, intent.Fields(), matches, valueAt), nil
+	return reduce(candidates, intent.Fields(), matches, values), nil
 }
 
 // candidatesFor returns the entries of the selected managers that own one of the fields.
@@ -52,11 +53,11 @@ func candidatesFor(live metav1.Object, self managedfields.Manager, selected func
 // reduce returns the entries with only the fields that match, and the defaults, keys and parents that go with them. The
 // argument desired has all the fields that the applier wants to set, including those that conflict.
 func reduce(
-	candidates managedfields.Entries, desired *fieldpath.Set, matches func(fieldpath.Path) bool, valueAt liveValues,
+	candidates managedfields.Entries, desired *fieldpath.Set, matches func(fieldpath.Path) bool, values serverdefault.Object,
 ) managedfields.Entries {
 	var claims managedfields.Entries
 	for _, entry := range candidates {
-		entry.Fields = releasedFields(entry.Fields, desired, matches, valueAt)
+		entry.Fields = releasedFields(entry.Fields, desired, matches, values)
 		if !entry.Fields.Empty() {
 			claims = append(claims, entry)
 		}
@@ -65,7 +66,7 @@ func reduce(
 }
 
 // releasedFields implements reduce for the fields of one manager.
-func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) bool, valueAt liveValues) *fieldpath.Set {
+func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) bool, values serverdefault.Object) *fieldpath.Set {
 	matching := fieldpath.NewSet()
 	for path := range owned.Leaves().All() {
 		if matches(path) {
@@ -83,10 +84,10 @@ func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) 
 		if ownership.IsKey(path) && managedfields.Holds(matching, path[:len(path)-1]) {
 			continue // the intent may omit a key that has a default, such as the protocol of a port
 		}
-		if HasDefault(path, valueAt) && isBesideMatch(path) {
+		if isDefaultInPart(values, path) && isBesideMatch(path) {
 			continue // the default is released, so that it leaves with the fields around it
 		}
-		if mayBeChosenByServer(path) && isBesideMatch(path) {
+		if values.MayBeChosen(path) && isBesideMatch(path) {
 			keptAlone.Insert(path.Copy()) // the value is protected, but does not keep a port or container that leaves the intent
 			continue
 		}
@@ -104,6 +105,15 @@ func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) 
 		}
 	}
 	return released
+}
+
+// isDefaultInPart reports whether a field has a default that belongs to the fields beside it. A default at the top of a
+// kind's own spec, such as one replica, is beside every field, and belongs to none.
+func isDefaultInPart(values serverdefault.Object, path fieldpath.Path) bool {
+	if len(path) <= 2 {
+		return serverdefault.MayBeDefault(path, values.ValueAt(path))
+	}
+	return values.HasDefault(path)
 }
 
 // Move returns the managedFields of an object with the claims dropped, and the given fields added to another manager.

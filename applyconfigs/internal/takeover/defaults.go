@@ -1,115 +1,116 @@
 package takeover
 
 import (
-	"fmt"
-	"slices"
-	"strings"
-
-	"k8s.io/utils/ptr"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
-	"sigs.k8s.io/structured-merge-diff/v6/value"
 
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
+	"mycompany.io/application-operator/applyconfigs/internal/serverdefault"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// liveValues returns the value of a field of a live object, and whether it has one.
-type liveValues = func(fieldpath.Path) (any, bool)
-
-const pullPolicyField = "imagePullPolicy"
-
-// HasDefault is like [IsDefault], but also compares a pull policy with the default for its image.
-func HasDefault(path fieldpath.Path, valueAt liveValues) bool {
-	live, _ := valueAt(path)
-	if !IsDefault(path, live) {
-		return false
-	}
-	if lastName(path) != pullPolicyField {
-		return true
-	}
-	image, _ := valueAt(append(path[:len(path)-1].Copy(), fieldpath.FieldNameElement("image")))
-	return live == defaultPullPolicy(fmt.Sprint(image))
-}
-
-// defaultPullPolicy returns Always for the tag "latest", which is implied if an image has neither a tag nor a digest.
-func defaultPullPolicy(image string) string {
-	name, _, hasDigest := strings.Cut(image, "@")
-	_, tag, hasTag := strings.Cut(name[strings.LastIndex(name, "/")+1:], ":")
-	isImplied := !hasTag && !hasDigest
-	if tag == "latest" || isImplied {
-		return "Always"
-	}
-	return "IfNotPresent"
-}
-
-// IsDefault reports whether a live value is an empty map, or a default that the API server can give a pod template or a
-// Service port. A manager that updates an object owns these defaults, although it has not sent them.
-func IsDefault(path fieldpath.Path, live any) bool {
-	name, parent := path[len(path)-1].FieldName, path[:len(path)-1]
-	if name == nil || ownership.IsKey(path) {
-		return false
-	}
-	if content, isMap := live.(map[string]any); isMap {
-		return len(content) == 0
+// DropDefaults returns the object as it is once the selected managers have lost their claims on the API server's defaults
+// in fields that the intent omits. That changes no value and ends no conflict. It returns live itself if there is no such claim.
+func DropDefaults(
+	types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool,
+) (ownership.Object, error) {
+	if !canTake(intent, live, selected) {
+		return live, nil
 	}
 
-	equalsLive := func(known value.Value) bool { return value.Equals(known, value.NewValueInterface(live)) }
-	switch lastName(parent) + "." + *name {
-	case "containers." + pullPolicyField, "initContainers." + pullPolicyField:
-		return live == "Always" || live == "IfNotPresent"
-	case "spec.serviceAccount": // a copy of serviceAccountName, whose claim protects the value
-		return true
-	case "ports.targetPort":
-		keys := ptr.Deref(parent[len(parent)-1].Key, nil)
-		return slices.ContainsFunc(keys, func(key value.Field) bool { return key.Name == "port" && equalsLive(key.Value) })
+	// A claim can block the removal of other fields in a way that only a rejected apply reveals. Dropping that claim would start
+	// a blocked release at an upgrade of the operator, so wait until no field is leaving the intent.
+	self, managed := intent.Manager(), managedfields.Recorded(live)
+	if !managed.Fields(self).Difference(intent.Fields()).Empty() {
+		return live, nil
 	}
-	known := serverDefaults[*name]
-	return slices.Contains(known.parents, lastName(parent)) && equalsLive(value.NewValueInterface(known.value))
-}
-
-// mayBeChosenByServer reports whether the API server may have chosen a field's value although it is no default now. It
-// allocates node ports, and keeps the pull policy of an earlier image.
-func mayBeChosenByServer(path fieldpath.Path) bool {
-	return lastName(path) == "nodePort" || lastName(path) == pullPolicyField
-}
-
-// lastName returns the last field name in a path. For a list item, that is the name of the list.
-func lastName(path fieldpath.Path) string {
-	for _, element := range slices.Backward(path) {
-		if element.FieldName != nil {
-			return *element.FieldName
+	claimed := fieldpath.NewSet()
+	for _, entry := range managed {
+		if selected(entry.Manager) {
+			claimed = claimed.Union(entry.Fields.Leaves())
 		}
 	}
-	return ""
+	defaults, err := omittedDefaults(intent, live, claimed)
+	if err != nil || defaults.Empty() {
+		return live, err
+	}
+
+	// An omitted field can still conflict, as maxSurge does with the strategy Recreate.
+	plan, err := planner.New(intent, live, planner.Options{Types: types, Yield: true})
+	if err != nil {
+		return nil, err
+	}
+	conflicting := fieldpath.NewSet()
+	for _, conflict := range plan.Conflicts {
+		conflicting.Insert(conflict.Path)
+	}
+	for path := range defaults.All() {
+		if managedfields.Holds(plan.Difference.Changed, path) { // at another API version, a claim on a struct can cover its values
+			conflicting.Insert(path.Copy())
+		}
+	}
+	defaults = defaults.RecursiveDifference(conflicting)
+
+	claims := candidatesFor(live, self, selected, defaults)
+	if len(claims) == 0 {
+		return live, nil
+	}
+	for i := range claims {
+		claims[i].Fields = withEmptiedParents(claims[i].Fields, defaults)
+	}
+	entries, err := Take(plan.Target, live, claims, self)
+	return WithEntries(live, entries), err
 }
 
-var (
-	inPod       = []string{"spec"}
-	inContainer = []string{"containers", "initContainers"}
-	inProbe     = []string{"livenessProbe", "readinessProbe", "startupProbe"}
-)
+// metadata are the parts of an object in which the API server fills in no default.
+var metadata = fieldpath.NewSet(fieldpath.MakePathOrDie("metadata"), fieldpath.MakePathOrDie("spec", "template", "metadata"))
 
-// serverDefaults has the constant defaults by field name, with the fields that contain them. Elsewhere, the same name and
-// value are a manager's choice: restartPolicy Always makes an init container a sidecar.
-var serverDefaults = map[string]struct {
-	value   any
-	parents []string
-}{
-	"dnsPolicy":                     {"ClusterFirst", inPod},
-	"restartPolicy":                 {"Always", inPod},
-	"schedulerName":                 {"default-scheduler", inPod},
-	"terminationGracePeriodSeconds": {30, inPod},
-	"terminationMessagePath":        {"/dev/termination-log", inContainer},
-	"terminationMessagePolicy":      {"File", inContainer},
-	"failureThreshold":              {3, inProbe},
-	"periodSeconds":                 {10, inProbe},
-	"successThreshold":              {1, inProbe},
-	"timeoutSeconds":                {1, inProbe},
-	"path":                          {"/", []string{"httpGet"}},
-	"scheme":                        {"HTTP", []string{"httpGet"}},
-	"apiVersion":                    {"v1", []string{"fieldRef"}},
-	"service":                       {"", []string{"grpc"}},
-	"type":                          {"", []string{"hostPath"}},
-	"volumeMode":                    {"Filesystem", []string{"spec"}}, // in the claim template of an ephemeral volume
-	"divisor":                       {"0", []string{"resourceFieldRef"}},
-	"defaultMode":                   {0o644, []string{"configMap", "secret", "downwardAPI", "projected"}},
+// omittedDefaults returns those of the claimed leaves that the intent lacks, and that protect no chosen value.
+func omittedDefaults(intent *ownership.Intent, live ownership.Object, claimed *fieldpath.Set) (*fieldpath.Set, error) {
+	omitted := claimed.Difference(intent.Fields()).RecursiveDifference(metadata)
+	if omitted.Empty() {
+		return omitted, nil
+	}
+	values, err := liveValues(intent, live)
+	if err != nil {
+		return nil, err
+	}
+
+	defaults := fieldpath.NewSet()
+	for path := range omitted.All() {
+		// The API server gives each container empty resources. Another empty struct can be a choice, such as emptyDir.
+		_, isStruct := values.ValueAt(path).(map[string]any)
+		mayBeChoice := isStruct && !path[len(path)-1].Equals(fieldpath.FieldNameElement("resources"))
+		isDefault := !mayBeChoice && values.HasDefault(path)
+
+		// A manager that has added a struct still owns it after a second command has taken all its fields.
+		isDesiredStruct := managedfields.Holds(intent.Fields(), path)
+		if isDefault || isDesiredStruct {
+			defaults.Insert(path.Copy())
+		}
+	}
+	return defaults, nil
+}
+
+// withEmptiedParents returns the owned fields that are released, and the owned structs that contain no other owned field.
+// A list item stays with the owner of its key.
+func withEmptiedParents(owned, released *fieldpath.Set) *fieldpath.Set {
+	kept := owned.Leaves().Difference(released)
+	result := fieldpath.NewSet()
+	for path := range owned.All() {
+		if !managedfields.Holds(kept, path) {
+			result.Insert(path.Copy())
+		}
+	}
+	return result
+}
+
+func liveValues(intent *ownership.Intent, live ownership.Object) (serverdefault.Object, error) {
+	lookUp, err := intent.LiveValues(live)
+	valueAt := func(path fieldpath.Path) any {
+		value, _ := lookUp(path)
+		return value
+	}
+	return serverdefault.Object{Kind: intent.GroupVersionKind().GroupKind(), ValueAt: valueAt}, err
 }

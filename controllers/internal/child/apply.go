@@ -29,8 +29,11 @@ func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 				c.result.Fail(err)
 			}
 		}
-		if isAdoption && c.result.InSync() {
-			s.migrate(ctx, c) // one-time managers keep their claims until the adoption has succeeded
+
+		// One-time managers keep their claims until an adoption has succeeded, and those on defaults while fields leave the spec.
+		hasPostponedClaims := isAdoption || !c.result.Difference.Extra.Empty()
+		if hasPostponedClaims && c.result.InSync() {
+			s.migrate(ctx, c)
 		}
 		if err := s.followRollout(ctx, c); err != nil {
 			c.result.Fail(err)

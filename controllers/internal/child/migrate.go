@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -90,7 +91,7 @@ func (s *Set) storePlannedOwners(ctx context.Context, c *child) error {
 	}
 
 	s.observe(c, patched)
-	c.result.Dropped = dropped
+	c.result.Dropped = append(c.result.Dropped, dropped...)
 	if legacy.Len() > 0 {
 		s.Metrics.Deprecated.Migrations.WithLabelValues(c.Kind.Kind).Inc()
 		log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind,
@@ -104,8 +105,8 @@ func (s *Set) isOneTime(m managedfields.Manager) bool {
 	return isAbsorbed || record.IsOneTime(m, s.OneTimeManagers)
 }
 
-// hasOneTimeClaim reports whether a one-time manager owns a field that the spec sets or the operator owns. The annotation of
-// kubectl rollout restart stays for good, and must not cost a plan in each reconcile.
+// hasOneTimeClaim reports whether a one-time manager owns a field that the spec sets, that the operator owns, or that may have a
+// default. It compares no values. The annotation of kubectl rollout restart stays for good, and must not cost a plan in each reconcile.
 func (s *Set) hasOneTimeClaim(c *child) bool {
 	isOneTime := func(entry metav1.ManagedFieldsEntry) bool { return s.isOneTime(managedfields.ManagerOf(&entry)) }
 	if !slices.ContainsFunc(c.live.GetManagedFields(), isOneTime) {
@@ -123,13 +124,20 @@ func (s *Set) hasOneTimeClaim(c *child) bool {
 	managed := managedfields.Recorded(c.live)
 	relevant := managed.Fields(record.Operator).Union(intents[c.ID].Fields())
 	for _, entry := range managed {
-		if s.isOneTime(entry.Manager) && !entry.Fields.Leaves().Intersection(relevant).Empty() {
+		if !s.isOneTime(entry.Manager) {
+			continue
+		}
+		claimed := entry.Fields.Leaves()
+		if !claimed.Intersection(relevant).Empty() || !claimed.RecursiveDifference(neverDefaulted).Empty() {
 			return true
 		}
 	}
 	c.mem.withoutOneTimeClaim = digest
 	return false
 }
+
+// neverDefaulted are the parts of a child in which the API server fills in no default.
+var neverDefaulted = fieldpath.NewSet(fieldpath.MakePathOrDie("metadata"), fieldpath.MakePathOrDie("spec", "template", "metadata"))
 
 // claimsDigest identifies the input of hasOneTimeClaim. The memo cannot do that, because it ignores other managers.
 func (s *Set) claimsDigest(c *child) Digest {

@@ -45,6 +45,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 			suite.EnforceOwnerReferences,
 			"--service-cluster-ip-range=10.96.0.0/16,fd00:10:96::/112", // allows dual-stack Services
 			"--feature-gates=ContainerStopSignals=false",               // makes the API server drop a field; 1.38 turns the gate on
+			"--feature-gates=EnvFiles=true,ImageVolume=true",           // 1.34 has these fields, but drops them by default
 		},
 		Shipped: true, // the faults and production suites use the race detector
 	})

@@ -248,6 +248,10 @@ func isDefault(path string, live fields) bool {
 	return slices.Contains([]string{
 		"failureThreshold=3", "periodSeconds=10", "successThreshold=1", "timeoutSeconds=1", `scheme="HTTP"`, "defaultMode=420", "resources={}",
 		`terminationMessagePath="/dev/termination-log"`, `terminationMessagePolicy="File"`, "terminationGracePeriodSeconds=30",
+		"replicas=1", "progressDeadlineSeconds=600", "revisionHistoryLimit=10", `type="RollingUpdate"`, `maxSurge="25%"`, `maxUnavailable="25%"`,
+		`dnsPolicy="ClusterFirst"`, `restartPolicy="Always"`, `schedulerName="default-scheduler"`, `path="/"`, `service=""`, "timeoutSeconds=10800",
+		`type="ClusterIP"`, `sessionAffinity="None"`, `internalTrafficPolicy="Cluster"`, `externalTrafficPolicy="Cluster"`,
+		"allocateLoadBalancerNodePorts=true",
 		`imagePullPolicy="IfNotPresent"`, // no image of a program has the tag latest
 	}, name+"="+value)
 }

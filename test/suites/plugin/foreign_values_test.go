@@ -87,6 +87,31 @@ var _ = Describe("Another manager's value stays", func() {
 		Expect(theDeployment(ctx).Spec.Strategy.RollingUpdate.MaxUnavailable.String()).To(Equal("2"))
 	})
 
+	It("after take --all --manager in an autoscaler, whose defaults block no release", func(ctx SpecContext) {
+		const autoscaled = "{image: a:1, autoscaling: {maxReplicas: 4, "
+		autoscaler := func() *autoscalingv2.HorizontalPodAutoscaler {
+			return get(ctx, &autoscalingv2.HorizontalPodAutoscaler{})
+		}
+		givenSynced(ctx, autoscaled+"behavior: {scaleUp: {stabilizationWindowSeconds: 30}}}}")
+		edit(ctx, "kubectl-patch", autoscaler(), "spec: {minReplicas: 2, behavior: {scaleDown: {stabilizationWindowSeconds: 900}}}")
+		edit(ctx, "kubectl-patch", autoscaler(), "spec: {minReplicas: null}")
+		printed := succeeds(ctx, "take", "web", "--all", "--manager=kubectl-patch", "--yes")
+		givenSynced(ctx, autoscaled+"minReplicas: 3}}")
+		Expect(autoscaler().Spec.Behavior).To(HaveField("ScaleDown.StabilizationWindowSeconds", HaveValue(BeEquivalentTo(900))))
+		Expect(printed).To(MatchRegexp(`keep their owner.*\n.*scaleDown.stabilizationWindowSeconds`))
+	})
+
+	It("inside an empty struct of the spec, if a release of several applies fails halfway", func(ctx SpecContext) {
+		const fields = "image: a:1, securityContext: {}, volumes: [{name: data, emptyDir: {}}], "
+		const recreated = fields + "strategy: {type: Recreate}, "
+		givenSynced(ctx, absorbing(fields))
+		edit(ctx, "kubectl-patch", theDeployment(ctx), containerPatch("securityContext: {runAsUser: 5}"))
+		givenHandled(ctx, absorbing(recreated+"volumeMounts: [{name: dta, mountPath: /data}]"))
+		Expect(synced(ctx)).To(Equal(metav1.ConditionFalse))
+		givenSynced(ctx, absorbing(recreated+"volumeMounts: [{name: data, mountPath: /data}]"))
+		Expect(theContainer(ctx).SecurityContext).To(HaveField("RunAsUser", HaveValue(BeEquivalentTo(5))))
+	})
+
 	DescribeTable("if only a failed adoption had it in the spec:", func(ctx SpecContext, manager, obstacle string) {
 		if manager == flaggedManager {
 			useOneTimeFlag(ctx)
@@ -200,6 +225,22 @@ var _ = Describe("Another manager's value that Kubernetes removes with its list 
 		Entry("the appProtocol of a moved port",
 			"service/web", "spec: {ports: [{port: 8080, appProtocol: private}]}", "port: 9090", `ports[port=8080,protocol="TCP"].appProtocol`),
 	)
+
+	It("does not include a node port that the API server gives to the renumbered port", func(ctx SpecContext) {
+		const exposed = "{image: a:1, expose: NodePort, "
+		diff := func(spec string) string {
+			return pluginWithInput(ctx, manifest(spec), "diff", "--filename=-", "--field-manager=author").stderr
+		}
+		givenSynced(ctx, exposed+"port: 8080}")
+		edit(ctx, "kubectl-patch", theService(ctx), "spec: {ports: [{port: 8080, nodePort: 30017, appProtocol: http}]}")
+		Expect(diff(exposed+"port: 9090, servicePortName: other}")).To(ContainSubstring("].nodePort"), "a port with another name loses it")
+
+		namesOnlyProtocol := And(ContainSubstring("].appProtocol"), Not(ContainSubstring("].nodePort")))
+		Expect(diff(exposed + "port: 9090}")).To(namesOnlyProtocol)
+		givenSynced(ctx, exposed+"port: 9090}")
+		Eventually(ctx, removals).Should(ConsistOf(HaveField("Note", namesOnlyProtocol)))
+		Expect(theService(ctx).Spec.Ports).To(ConsistOf(HaveField("NodePort", BeEquivalentTo(30017))))
+	})
 
 	DescribeTable("is named by rollback, which does not call it an obstacle:", withControllers, func(ctx SpecContext, policy, manager string) {
 		releaseWorkingRevision(ctx, "{image: a:1, conflictPolicy: "+policy+"}")

@@ -14,7 +14,6 @@ import (
 	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/suite"
 )
 
@@ -142,7 +141,7 @@ type pairJourney struct {
 func (j pairJourney) play(ctx context.Context, patchedNeighbour string) {
 	j.release(ctx, j.original, j.neighbour)
 	edit(ctx, j.manager, j.child(ctx), fmt.Sprintf(j.patch, j.patched, patchedNeighbour))
-	Eventually(ctx, j.application).Should(HaveField("Status.Conflicts", HaveLen(2)), j.name)
+	Eventually(ctx, namedApp(j.name).conflicts).Should(HaveLen(2), j.name)
 
 	// End the conflict on the first field, and release another value of it.
 	if j.copiesValue {
@@ -163,15 +162,7 @@ func (j pairJourney) play(ctx context.Context, patchedNeighbour string) {
 // release applies the spec with two values, and waits until the operator has handled it.
 func (j pairJourney) release(ctx context.Context, first, neighbour string) {
 	spec := "{" + fmt.Sprintf(j.spec, first, neighbour) + ", " + j.policies + "}"
-	named := strings.Replace(manifest(spec), "name: web", "name: "+j.name, 1)
-	Expect(env.ApplyYAML(ctx, "author", namespace, named, client.ForceOwnership)).To(Succeed())
-	Eventually(ctx, j.application).Should(HaveField("Status.ObservedGeneration", j.application(ctx).Generation), j.name)
-}
-
-func (j pairJourney) application(ctx context.Context) *v1alpha1.Application {
-	app := &v1alpha1.Application{}
-	Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: j.name}, app)).To(Succeed())
-	return app
+	namedApp(j.name).apply(ctx, spec)
 }
 
 func (j pairJourney) child(ctx context.Context) *unstructured.Unstructured {

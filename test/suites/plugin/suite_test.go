@@ -64,7 +64,7 @@ func startEnvironment(ctx context.Context, controllers bool) {
 	env, err = harness.Start(ctx, harness.Options{
 		Controllers:   controllers,
 		Shipped:       true,
-		APIServerArgs: []string{suite.EnforceOwnerReferences},
+		APIServerArgs: []string{suite.EnforceOwnerReferences, "--feature-gates=ImageVolume=true"}, // the gate is off in 1.34
 		Output:        GinkgoWriter,
 	})
 	Expect(err).NotTo(HaveOccurred())

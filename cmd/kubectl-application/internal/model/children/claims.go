@@ -13,7 +13,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -71,7 +70,7 @@ func (c *Child) PartsOf(fields *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) })
-		if root < 0 || c.IsDesired(path) || c.hasDefault(path) {
+		if root < 0 || c.IsDesired(path) || record.HasDefault(c.Live, path) {
 			return
 		}
 		if ownership.IsKey(path) && c.IsDesired(path[:len(path)-1]) {
@@ -90,14 +89,20 @@ func (c *Child) PartsOf(fields *fieldpath.Set) (parts []fieldpath.Path) {
 	return parts
 }
 
-// hasDefault reports whether the API server would give a field its live value if no manager set it.
-func (c *Child) hasDefault(path fieldpath.Path) bool {
-	live := ownership.ValueAt(c.Live.Object, path)
-	if ptr.Deref(path[len(path)-1].FieldName, "") != "imagePullPolicy" {
-		return record.IsDefault(path, live)
+// ValuesOutsideParts returns those of the fields that [Child.PartsOf] does not cover, that are not desired, and whose
+// values are no defaults.
+func (c *Child) ValuesOutsideParts(fields *fieldpath.Set) ([]fieldpath.Path, error) {
+	valueAt, err := c.Intent.LiveValues(c.Live)
+	if err != nil {
+		return nil, err
 	}
-	image, _ := ownership.ValueAt(c.Live.Object, append(path[:len(path)-1].Copy(), fieldpath.FieldNameElement("image"))).(string)
-	return live == string(defaults.PullPolicy(image))
+	var values []fieldpath.Path
+	for path := range fields.RecursiveDifference(fieldpath.NewSet(leftoverRoots...)).All() {
+		if _, hasValue := valueAt(path); hasValue && !c.IsDesired(path) && !record.HasDefault(c.Live, path) {
+			values = append(values, path.Copy())
+		}
+	}
+	return values, nil
 }
 
 // RemovalWarning names the values of other managers that the child would lose on its way from one state to another. It

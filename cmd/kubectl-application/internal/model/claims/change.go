@@ -33,8 +33,8 @@ type Change struct {
 	Verb   Verb
 	Child  *children.Child
 	Fields []FieldChange
-	// Leftovers are the parts of the pod template, the rolling update or a Service's ports that "take --all --manager"
-	// leaves with that manager, because the spec lacks them and they are no defaults.
+	// Leftovers are the parts of the child's spec that "take --all --manager"
+	// leaves with that manager, because the Application lacks them and they are no defaults.
 	Leftovers []fieldpath.Path
 	// Removable are the leftovers in the pods and ports that no other manager or tool needs.
 	Removable []fieldpath.Path

@@ -144,7 +144,11 @@ func (t *taker) takeRemaining() error {
 	untaken := entriesOf(current).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) }).AllFields()
 	added := owned.Leaves().Intersection(untaken)
 	inUse := entriesOf(current).Filter(func(e managedfields.Entry) bool { return !t.isSelected(e.Manager) }).AllFields()
-	t.leftovers = append(t.child.PartsOf(added), t.chosenRolloutLimits(added)...)
+	values, err := t.child.ValuesOutsideParts(added)
+	if err != nil {
+		return err
+	}
+	t.leftovers = append(t.child.PartsOf(added), values...)
 	t.removable = t.child.RemovableParts(added, inUse)
 	owned = owned.RecursiveDifference(fieldpath.NewSet(t.leftovers...))
 	t.rewrite.Drop(owned, t.isSelected)
@@ -178,16 +182,6 @@ func (t *taker) takeRemaining() error {
 		note(item)
 	}
 	return nil
-}
-
-// chosenRolloutLimits returns maxSurge and maxUnavailable, if they are among the fields, not in the spec, and no defaults.
-func (t *taker) chosenRolloutLimits(fields *fieldpath.Set) []fieldpath.Path {
-	limits := managedfields.LeavesWithin(fields, fieldpath.MakePathOrDie("spec", "strategy", "rollingUpdate"))
-	return slices.DeleteFunc(limits, func(path fieldpath.Path) bool {
-		live := ownership.ValueAt(t.child.Live.Object, path)
-		_, isParent := live.(map[string]any)
-		return isParent || live == "25%" || t.child.IsDesired(path)
-	})
 }
 
 // take takes a conflicting field from its selected owners.

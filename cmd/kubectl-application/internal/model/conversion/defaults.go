@@ -1,37 +1,32 @@
 package conversion
 
 import (
-	"maps"
-
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// These defaults are the same in every Kubernetes version, so they are known without a dry run. Only fields without a short
-// field are listed: each of them would otherwise need a partial object.
+// These fields have a default and no short field, so each of them would need a partial object.
 var (
-	podDefaults = map[string]string{
-		"restartPolicy": string(corev1.RestartPolicyAlways), "dnsPolicy": string(corev1.DNSClusterFirst), "schedulerName": corev1.DefaultSchedulerName,
-	}
-	containerDefaults = map[string]string{
-		"terminationMessagePath": corev1.TerminationMessagePathDefault, "terminationMessagePolicy": string(corev1.TerminationMessageReadFile),
-	}
-	serviceDefaults = map[string]string{
-		"sessionAffinity":       string(corev1.ServiceAffinityNone),
-		"internalTrafficPolicy": string(corev1.ServiceInternalTrafficPolicyCluster),
-		"externalTrafficPolicy": string(corev1.ServiceExternalTrafficPolicyCluster),
-	}
+	defaultedInPod       = []string{"restartPolicy", "dnsPolicy", "schedulerName"}
+	defaultedInContainer = []string{"terminationMessagePath", "terminationMessagePolicy"}
+	defaultedInService   = []string{"sessionAffinity", "internalTrafficPolicy", "externalTrafficPolicy"}
 )
 
 // normalizeDefaults removes the fields that only restate a default from the objects to reproduce. It fills in the targetPort of
 // a headless Service, which a generated port always has.
 func (c *converter) normalizeDefaults() {
-	omitDefaults(objectAt(c.deployment, "spec", "template", "spec"), podDefaults)
-	for _, container := range c.containers() {
-		omitDefaults(container, containerDefaults)
+	omitDefaults(c.deployment, fieldpath.MakePathOrDie("spec", "template", "spec"), defaultedInPod)
+	pod := objectAt(c.deployment, "spec", "template", "spec")
+	for _, list := range []string{"initContainers", "containers"} {
+		for i := range items(pod[list]) {
+			omitDefaults(c.deployment, fieldpath.MakePathOrDie("spec", "template", "spec", list, i), defaultedInContainer)
+		}
 	}
 	if c.service != nil {
-		omitDefaults(objectAt(c.service, "spec"), serviceDefaults)
+		omitDefaults(c.service, fieldpath.MakePathOrDie("spec"), defaultedInService)
 	}
 	for _, port := range c.servicePorts() {
 		if port["targetPort"] == nil {
@@ -40,11 +35,13 @@ func (c *converter) normalizeDefaults() {
 	}
 }
 
-func omitDefaults(object map[string]any, defaults map[string]string) {
-	maps.DeleteFunc(object, func(field string, value any) bool {
-		standard, exists := defaults[field]
-		return exists && value == standard
-	})
+func omitDefaults(object *unstructured.Unstructured, parent fieldpath.Path, names []string) {
+	fields, _ := ownership.ValueAt(object.Object, parent).(map[string]any)
+	for _, name := range names {
+		if record.HasDefault(object, append(parent.Copy(), fieldpath.FieldNameElement(name))) {
+			delete(fields, name)
+		}
+	}
 }
 
 func objectAt(object *unstructured.Unstructured, path ...string) map[string]any {

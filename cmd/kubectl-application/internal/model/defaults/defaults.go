@@ -1,6 +1,6 @@
 // Package defaults finds the fields of an object that the API server has defaulted. No static list covers every
 // Kubernetes version, so the package creates the object in dry runs without some of its fields. A field that comes back
-// with its original value is a default. PullPolicy computes the one default that depends on the image, without a request.
+// with its original value is a default.
 package defaults
 
 import (

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -101,7 +102,7 @@ func (s *selection) whole(path fieldpath.Path, v versions) any {
 	case v.desired == nil && !isUnmanaged && s.isApplied && s.State.HasUnknownFields:
 		s.err = fmt.Errorf("a field of the spec that this plugin does not know sets %s: update the plugin", words.Path(path))
 	case nameOf(path) == "imagePullPolicy" && !hasUnmanagedValue && !reflect.DeepEqual(v.desired, v.old):
-		if image, _ := s.old.at(field(path[:len(path)-1], "image")).(string); v.old == defaultPullPolicy(image) {
+		if image, _ := s.old.at(field(path[:len(path)-1], "image")).(string); v.old == string(record.DefaultPullPolicy(image)) {
 			return nil
 		}
 	case s.isApplied:

@@ -10,7 +10,6 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 )
 
 var (
@@ -110,11 +109,8 @@ func isDefault(path fieldpath.Path, content any) bool {
 	if content == "" {
 		return slices.Contains([]string{"env.value", "grpc.service", "hostPath.type"}, nameOf(parent)+"."+name)
 	}
-	if name == "imagePullPolicy" || name == "serviceAccount" { // see defaultPullPolicy and templateOf
+	if name == "imagePullPolicy" || name == "serviceAccount" { // see record.DefaultPullPolicy and templateOf
 		return false
 	}
 	return record.IsDefault(path, content)
 }
-
-// defaultPullPolicy returns the default imagePullPolicy for an image, as a value of a template.
-func defaultPullPolicy(image string) string { return string(defaults.PullPolicy(image)) }

@@ -1,4 +1,4 @@
-package defaults
+package serverdefault
 
 import (
 	// The parser accepts a digest only if its algorithm is linked into the program.
@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// PullPolicy returns the imagePullPolicy that the API server gives a container that has none. It is Always for the tag
+// PullPolicy returns the pull policy that the API server gives a container or an image volume. It is Always for the tag
 // "latest", even beside a digest, and for an image with neither a tag nor a digest. The API server accepts an image
 // that it cannot parse, and gives it IfNotPresent. It does not update the field when the image changes later.
 func PullPolicy(image string) corev1.PullPolicy {

@@ -1,0 +1,61 @@
+package application
+
+import (
+	"context"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/controllers/internal/child"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+const pinAutoscaler, deleteAutoscaler = "apply HorizontalPodAutoscaler", "delete HorizontalPodAutoscaler"
+
+// runningCaches serves every optional kind from the same caches.
+type runningCaches struct{ caches *child.Caches }
+
+func (c runningCaches) Running(*desired.Kind) *child.Caches { return c.caches }
+
+func (c runningCaches) Start(context.Context, *desired.Kind) (*child.Caches, error) {
+	return c.caches, nil
+}
+
+// withRetiredAutoscaler returns an Application with two replicas, whose former autoscaler still exists.
+func withRetiredAutoscaler(t *testing.T) (*Reconciler, *server, *v1alpha1.Application) {
+	t.Helper()
+	r, s, _ := newReconciler(t)
+	app := fixture.App()
+	app.Spec.Replicas = new(int32(2))
+	atRest(t, r, s, app)
+
+	r.Children.Optional = runningCaches{&child.Caches{Own: r.Children.Client, Foreign: r.Children.Foreign}}
+	autoscaler := &autoscalingv2.HorizontalPodAutoscaler{ObjectMeta: fixture.ChildMeta()}
+	autoscaler.Spec.MaxReplicas = 6
+	entry := fixture.OwnedFields(v1alpha1.FieldManager, byApply, `{"f:spec":{"f:maxReplicas":{}}}`)
+	entry.APIVersion = "autoscaling/v2"
+	autoscaler.ManagedFields = append(autoscaler.ManagedFields, entry)
+	s.store(autoscaler)
+	return r, s, app
+}
+
+// A pinned autoscaler would overwrite the other manager's count.
+func TestRetiredAutoscalerIsNotPinnedToAYieldedCount(t *testing.T) {
+	for name, count := range map[string]int32{"the spec's count": 2, "a yielded count": 5} {
+		r, s, app := withRetiredAutoscaler(t)
+		app.Spec.ConflictPolicy = v1alpha1.ConflictYield
+		deployment := s.cached["Deployment"].(*appsv1.Deployment)
+		deployment.Spec.Replicas = &count
+		entry := fixture.OwnedFields("downscaler", byUpdate, `{"f:spec":{"f:replicas":{}}}`)
+		entry.APIVersion = "apps/v1"
+		deployment.ManagedFields = append(deployment.ManagedFields, entry)
+
+		isYielded := count != *app.Spec.Replicas
+		if _, err := reconcileOnce(t, r); err != nil || s.received(pinAutoscaler) == isYielded {
+			t.Errorf("%s: requests %v, %v", name, s.requests, err)
+		}
+	}
+}

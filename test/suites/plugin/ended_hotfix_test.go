@@ -1,0 +1,234 @@
+package plugin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"sync"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
+)
+
+// specRelease is a spec, with the children that it gives a new Application.
+type specRelease struct {
+	spec     string
+	children childContent
+}
+
+// childContent is the content of a Deployment and its Service, without allocated values.
+type childContent struct {
+	Deployment         appsv1.DeploymentSpec
+	Service            *corev1.ServiceSpec
+	ServiceAnnotations map[string]string
+}
+
+// pasts are the ways in which an Application comes to run a release, after kubectl has written its children.
+var pasts = map[string]func(ctx context.Context, app namedApp, reached, other specRelease){
+	"kept-hotfix": func(ctx context.Context, app namedApp, reached, other specRelease) {
+		app.release(ctx, other.spec)
+		app.hotfix(ctx, reached.children)
+		app.release(ctx, reached.spec)
+	},
+	"hotfix-taken-back": func(ctx context.Context, app namedApp, reached, other specRelease) {
+		app.release(ctx, reached.spec)
+		app.hotfix(ctx, other.children)
+		app.editChildren(ctx, reached.children)
+		Eventually(ctx, app.conflicts).Should(BeEmpty(), string(app))
+	},
+	"undo": func(ctx context.Context, app namedApp, reached, other specRelease) {
+		app.release(ctx, other.spec)
+		// This is the request of kubectl rollout undo.
+		sendJSONPatch(ctx, "kubectl", &appsv1.Deployment{ObjectMeta: app.meta()}, setAt("/spec/template", reached.children.Deployment.Template))
+		Eventually(ctx, app.conflicts).ShouldNot(BeEmpty(), string(app))
+		app.release(ctx, reached.spec)
+	},
+	"adoption": func(ctx context.Context, app namedApp, reached, _ specRelease) {
+		app.createChildren(ctx, reached.children)
+		app.release(ctx, reached.spec)
+	},
+}
+
+const (
+	exposedAs     = "port: 8080, expose: "
+	inServiceSpec = exposedAs + "LoadBalancer, service: {spec: {%s}}"
+)
+
+var _ = DescribeTable("After an ended hotfix, an undo or an adoption, the next release gives the children of a new Application:",
+	func(ctx SpecContext, one, another string) {
+		a, b := newRelease(ctx, "a", one), newRelease(ctx, "b", another)
+		var running sync.WaitGroup
+		for name, reach := range pasts {
+			for direction, releases := range map[string][2]specRelease{"forwards": {a, b}, "backwards": {b, a}} {
+				running.Go(func() {
+					defer GinkgoRecover()
+					app := namedApp(name + "-" + direction)
+					first, second := releases[0], releases[1]
+					reach(ctx, app, first, second)
+					app.release(ctx, second.spec)
+					Expect(app.children(ctx)).To(BeComparableTo(second.children), string(app))
+				})
+			}
+		}
+		running.Wait()
+	},
+	Entry("the limits of a rolling update", suite.Core, "", "strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}"),
+	Entry("the strategy Recreate", "", "strategy: {type: Recreate}"),
+	Entry("the deadline and the history limit", "", "progressDeadlineSeconds: 120, revisionHistoryLimit: 3"),
+	Entry("the grace period", "", "terminationGracePeriodSeconds: 60"),
+	Entry("the DNS policy and the scheduler", "", "deployment: {spec: {template: {spec: {dnsPolicy: Default, schedulerName: other}}}}"),
+	Entry("the service account", "", "serviceAccountName: robot"),
+	Entry("the pull policy", "", "imagePullPolicy: Always"),
+	Entry("a probe", "", "readinessProbe: {httpGet: {port: 80}}"),
+	Entry("the timeout and path of a probe", suite.Core,
+		"livenessProbe: {httpGet: {port: 80}}", "livenessProbe: {httpGet: {port: 80, path: /live}, timeoutSeconds: 4}"),
+	Entry("the handler of a probe", "startupProbe: {httpGet: {port: 80}}", "startupProbe: {grpc: {port: 80}}"),
+	Entry("the scheme of a hook", "lifecycle: {preStop: {httpGet: {port: 80}}}", "lifecycle: {preStop: {httpGet: {port: 80, scheme: HTTPS}}}"),
+	Entry("the source of a variable", "env: [{name: A, value: a}]", "env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"),
+	Entry("an init container", "", "initContainers: [{name: init, image: b:1}]"),
+	Entry("an image volume", "", "volumes: [{name: v, image: {reference: m:1}}]"),
+	Entry("a projected token", "", "volumes: [{name: v, projected: {sources: [{serviceAccountToken: {path: token}}]}}]"),
+	Entry("the mode of a volume", "volumes: [{name: v, secret: {secretName: s}}]", "volumes: [{name: v, secret: {secretName: s, defaultMode: 256}}]"),
+	Entry("the type of a volume", "volumes: [{name: v, configMap: {name: c}}]", "volumes: [{name: v, emptyDir: {}}]"),
+	Entry("the type of the Service", exposedAs+"ClusterIP", exposedAs+"LoadBalancer"),
+	Entry("the session affinity", exposedAs+"LoadBalancer", fmt.Sprintf(inServiceSpec, "sessionAffinity: ClientIP")),
+	Entry("the timeout of the session affinity", fmt.Sprintf(inServiceSpec, "sessionAffinity: ClientIP"),
+		fmt.Sprintf(inServiceSpec, "sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 60}}")),
+	Entry("the traffic policies", exposedAs+"LoadBalancer",
+		fmt.Sprintf(inServiceSpec, "externalTrafficPolicy: Local, internalTrafficPolicy: Local, allocateLoadBalancerNodePorts: false")),
+)
+
+var _ = DescribeTable("A kept hotfix of two kubectl commands leaves with the next release:", func(ctx SpecContext, added, corrected, copied string) {
+	original := newRelease(ctx, "web", "")
+	edit(ctx, "kubectl-patch", theDeployment(ctx), added)
+	edit(ctx, "kubectl-edit", theDeployment(ctx), corrected)
+	newRelease(ctx, "web", copied)
+	Expect(newRelease(ctx, "web", "").children).To(BeComparableTo(original.children))
+},
+	Entry("a probe",
+		containerPatch("readinessProbe: {httpGet: {port: 80}}"),
+		containerPatch("readinessProbe: {httpGet: {port: 81}}"),
+		"readinessProbe: {httpGet: {port: 81}}"),
+	Entry("an init container",
+		"spec: {template: {spec: {initContainers: [{name: init, image: b:1}]}}}",
+		"spec: {template: {spec: {initContainers: [{name: init, image: b:2}]}}}",
+		"initContainers: [{name: init, image: b:2}]"),
+)
+
+// newRelease gives a new Application a spec with the given fields. Its annotations make each hotfix a conflict, which
+// shows that the operator has seen the hotfix.
+func newRelease(ctx context.Context, name, fields string) specRelease {
+	GinkgoHelper()
+	if strings.Contains(fields, exposedAs) {
+		fields += ", serviceAnnotations: {release: " + name + "}"
+	}
+	spec := absorbing(adoptingFields + "podAnnotations: {release: " + name + "}, " + fields)
+	app := namedApp(name)
+	app.release(ctx, spec)
+	return specRelease{spec: spec, children: app.children(ctx)}
+}
+
+// namedApp is one of several Applications in the spec's namespace.
+type namedApp string
+
+func (a namedApp) meta() metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: namespace, Name: string(a)}
+}
+
+func (a namedApp) key() client.ObjectKey {
+	return client.ObjectKey{Namespace: namespace, Name: string(a)}
+}
+
+func (a namedApp) read(ctx context.Context) *v1alpha1.Application {
+	app := &v1alpha1.Application{}
+	Expect(env.Client.Get(ctx, a.key(), app)).To(Succeed())
+	return app
+}
+
+func (a namedApp) conflicts(ctx context.Context) []v1alpha1.FieldConflict {
+	return a.read(ctx).Status.Conflicts
+}
+
+// apply applies a spec, and waits until the operator has handled it.
+func (a namedApp) apply(ctx context.Context, spec string) {
+	GinkgoHelper()
+	named := strings.Replace(manifest(spec), "name: web", "name: "+string(a), 1)
+	Expect(env.ApplyYAML(ctx, "author", namespace, named, client.ForceOwnership)).To(Succeed())
+	Eventually(ctx, a.read).Should(HaveField("Status.ObservedGeneration", a.read(ctx).Generation), string(a))
+}
+
+// release is like apply, but expects the children to follow the spec.
+func (a namedApp) release(ctx context.Context, spec string) {
+	GinkgoHelper()
+	a.apply(ctx, spec)
+	status := a.read(ctx).Status
+	Expect(meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionSynced)).To(BeTrue(), "%s: %s", a, status.Message)
+}
+
+func (a namedApp) children(ctx context.Context) childContent {
+	deployment := &appsv1.Deployment{}
+	Expect(env.Client.Get(ctx, a.key(), deployment)).To(Succeed())
+	if a.read(ctx).Spec.Expose == "" {
+		return childContent{Deployment: deployment.Spec}
+	}
+
+	service := &corev1.Service{}
+	Expect(env.Client.Get(ctx, a.key(), service)).To(Succeed())
+	service.Spec.ClusterIP, service.Spec.ClusterIPs = "", nil
+	service.Spec.IPFamilyPolicy, service.Spec.IPFamilies = nil, nil
+	service.Spec.HealthCheckNodePort, service.Spec.Ports[0].NodePort = 0, 0
+	delete(service.Annotations, v1alpha1.AnnotationAdopt)
+	return childContent{Deployment: deployment.Spec, Service: &service.Spec, ServiceAnnotations: service.Annotations}
+}
+
+func (a namedApp) createChildren(ctx context.Context, children childContent) {
+	const creator = client.FieldOwner("kubectl-client-side-apply")
+	adoptable := a.meta()
+	adoptable.Annotations = map[string]string{v1alpha1.AnnotationAdopt: string(a)}
+	deployment := &appsv1.Deployment{ObjectMeta: adoptable, Spec: children.Deployment}
+	Expect(env.Client.Create(ctx, deployment.DeepCopy(), creator)).To(Succeed())
+	if children.Service != nil {
+		service := &corev1.Service{ObjectMeta: adoptable, Spec: *children.Service}
+		Expect(env.Client.Create(ctx, service.DeepCopy(), creator)).To(Succeed())
+	}
+}
+
+func (a namedApp) editChildren(ctx context.Context, children childContent) {
+	sendJSONPatch(ctx, "kubectl-edit", &appsv1.Deployment{ObjectMeta: a.meta()}, setAt("/spec", children.Deployment))
+	if children.Service != nil {
+		sendJSONPatch(ctx, "kubectl-edit", &corev1.Service{ObjectMeta: a.meta()},
+			setAt("/spec", children.Service), setAt("/metadata/annotations", children.ServiceAnnotations))
+	}
+}
+
+// hotfix edits the children, and waits for a conflict in each.
+func (a namedApp) hotfix(ctx context.Context, children childContent) {
+	a.editChildren(ctx, children)
+	Eventually(ctx, a.conflicts).Should(ContainElement(HaveField("Kind", "Deployment")), string(a))
+	if children.Service != nil {
+		Eventually(ctx, a.conflicts).Should(ContainElement(HaveField("Kind", "Service")), string(a))
+	}
+}
+
+// setAt returns an operation of a JSON patch.
+func setAt[T any](path string, value T) string {
+	encoded, err := json.Marshal(value)
+	Expect(err).NotTo(HaveOccurred())
+	return fmt.Sprintf(`{"op": "replace", "path": %q, "value": %s}`, path, encoded)
+}
+
+func sendJSONPatch(ctx context.Context, manager client.FieldOwner, object client.Object, operations ...string) {
+	GinkgoHelper()
+	patch := "[" + strings.Join(operations, ", ") + "]"
+	Expect(env.Client.Patch(ctx, object, client.RawPatch(types.JSONPatchType, []byte(patch)), manager)).To(Succeed())
+}
