@@ -66,7 +66,7 @@ func TestQuotedServerMessageIsBounded(t *testing.T) {
 	rejected := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
 	for _, err := range []error{rejected, fixture.StatusError(500, "", long), errors.New(long),
 		fixture.StatusError(403, "", `admission webhook "`+long+`" denied the request: no`)} {
-		if got := len(cause(err) + quote(err, strings.Clone)); got > 2*maxCauses*(maxQuoted+10) {
+		if got := len(cause(err) + quote(err, func(c metav1.StatusCause) string { return c.Field })); got > 2*maxCauses*(maxQuoted+10) {
 			t.Errorf("%d bytes", got)
 		}
 	}

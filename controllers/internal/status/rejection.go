@@ -5,16 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"strings"
-	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/component-base/version"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -53,7 +51,7 @@ const (
 
 // quote returns the API server's explanation of an error. If the error has rejected fields, it lists them under their
 // names in the spec; otherwise it returns the whole message.
-func quote(err error, named func(field string) string) string {
+func quote(err error, named func(metav1.StatusCause) string) string {
 	bound := func(text string) string { return printable.Line(strings.TrimSuffix(text, "."), maxQuoted) }
 	causes := outcome.RejectedFields(err)
 	if len(causes) == 0 {
@@ -62,7 +60,7 @@ func quote(err error, named func(field string) string) string {
 	}
 	var parts []string
 	for _, cause := range firstOf(causes, maxCauses) {
-		parts = append(parts, printable.Line(named(cause.Field), maxQuoted)+": "+bound(cause.Message))
+		parts = append(parts, printable.Line(named(cause), maxQuoted)+": "+bound(cause.Message))
 	}
 	switch {
 	case apierrors.HasStatusCause(err, outcome.CauseTruncated):
@@ -76,40 +74,6 @@ func quote(err error, named func(field string) string) string {
 // cause returns outcome.Cause with a leading space, or "" if there is no cause.
 func cause(err error) string {
 	return strings.TrimRight(" "+printable.Line(outcome.Cause(err), maxQuoted), " ")
-}
-
-// pathSegment matches one segment of a field path in the API server's notation, such as ".name" or "[0]".
-var pathSegment = regexp.MustCompile(`\.[^.[]*|\[[^\]]*\]`)
-
-// fieldNames returns a function that maps a rejected field to its path in the spec. A field that is not from the spec keeps its path in the
-// child.
-func fieldNames(sources *desired.Sources, result *outcome.Result) func(rejected string) string {
-	merged := sync.OnceValue(func() *ownership.Merged {
-		if result.Live == nil {
-			return result.Intent.Alone()
-		}
-		merged, _, _ := result.Intent.Merge(result.Live) // conflicts are reported separately
-		return merged
-	})
-	return func(rejected string) string {
-		if result.Intent == nil || merged() == nil {
-			return rejected
-		}
-		path := merged().Locate(rejected)
-		for n := len(path); n > 0 && n >= len(path)-1; n-- { // a missing field is named by its parent
-			source, exists := sources.Of(result.Kind, path[:n])
-			switch name := strings.TrimPrefix(source.Path.String(), "."); {
-			case !exists || !source.Held:
-				// The spec does not set this field, so try its parent.
-			case !source.Copied:
-				return name
-			default:
-				parts := pathSegment.FindAllString("."+rejected, -1)
-				return name + strings.Join(parts[min(n, len(parts)):], "") // a key may have a bracket in it
-			}
-		}
-		return rejected
-	}
 }
 
 // olderCluster explains the rejection of a field that the operator knows and the API server does not.

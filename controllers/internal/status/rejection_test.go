@@ -108,7 +108,7 @@ func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 	} {
 		result := resultWithConflicts(t, app, c.kind)
 		result.Live = c.live
-		if got := fieldNames(desired.SourcesOf(app), result)(c.rejected); got != c.want {
+		if got := fieldNames(desired.SourcesOf(app), result)(metav1.StatusCause{Field: c.rejected}); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.rejected, got, c.want)
 		}
 	}

@@ -192,13 +192,17 @@ func parseOne(origin string, d document) ([]Object, error) {
 	return flattenList(Object{object, origin, duplicateKey})
 }
 
-// toJSON converts a document, and reports any duplicate key in duplicateKey. JSON input is returned unchanged, because
-// the YAML parser does not know all of JSON's escapes.
+// toJSON converts a document, and reports any duplicate key in duplicateKey. JSON input bypasses the YAML parser,
+// which does not know all of JSON's escapes.
 func toJSON(document []byte) (encoded []byte, duplicateKey, err error) {
 	if json.Valid(document) {
 		var content any
 		problems, err := kjson.UnmarshalStrict(document, &content)
-		return document, errors.Join(problems...), err
+		if err != nil {
+			return document, nil, err
+		}
+		encoded, err = json.Marshal(content) // as in kubectl, this turns 8080.0 into 8080
+		return encoded, errors.Join(problems...), err
 	}
 	encoded, err = yaml.YAMLToJSON(document)
 	// The strict parser mistakes a key that overrides a merged key for a duplicate:

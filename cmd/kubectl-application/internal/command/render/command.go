@@ -33,8 +33,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 Deployment, and any Service, HorizontalPodAutoscaler, PodDisruptionBudget and HTTPRoute. They have only the fields that
 the operator owns. This needs no cluster.
 
-The exit code is 1 if the spec is invalid, if the pods lack an image or a mounted volume, or if one of several ports of
-the Service lacks a name. A warning names a port that a probe or hook uses and its container lacks.
+The exit code is 1 if the spec, a label, an annotation or the node selector is invalid, if the pods lack an image or a mounted volume,
+or if one of several ports of the Service lacks a name. A warning names a port that a probe or hook uses and its container lacks.
 
 "kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference
 only if the file has the Application's uid, which the API server assigns. Do not apply output without that reference to

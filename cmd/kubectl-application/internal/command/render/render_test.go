@@ -68,6 +68,18 @@ func TestRenderedOutputMatchesGoldenFiles(t *testing.T) {
 	}
 }
 
+func TestWholeNumbersInJSONMayHaveAFractionOrAnExponent(t *testing.T) {
+	const file = `{"apiVersion": "application.mycompany.io/v1alpha1", "kind": "Application", "metadata": {"name": "web"},
+		"spec": {"image": "a", "port": 8080, "expose": "ClusterIP", "deployment": {"spec": {"revisionHistoryLimit": 8080}}}}`
+	want, _, _ := run(t, file, "--filename=-")
+	for number, isWhole := range map[string]bool{"8080.0": true, "8.08e3": true, "8080.5": false} {
+		got, _, err := run(t, strings.ReplaceAll(file, "8080", number), "--filename=-")
+		if isAccepted := err == nil && got == want; isAccepted != isWhole {
+			t.Errorf("%s: got %v\n%s", number, err, got)
+		}
+	}
+}
+
 // TestContradictorySpecPrintsNothing checks that a spec that the operator rejects is not rendered as if it were
 // applied.
 func TestContradictorySpecPrintsNothing(t *testing.T) {
