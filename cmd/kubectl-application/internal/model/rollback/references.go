@@ -40,7 +40,7 @@ type reference struct{ kind, name string }
 func (r reference) String() string { return r.kind + " " + printable.Text(r.name) }
 
 // missingReferences returns a phrase that names the objects without which the restored pods cannot start, or "" if all exist.
-// It reads only metadata, and warns of the objects that it cannot read.
+// It reads only metadata, and warns of the objects that it cannot read, or that have changed.
 func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, error) {
 	next, err := p.after.Merged()
 	if err != nil {
@@ -51,7 +51,9 @@ func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, 
 		return "", err
 	}
 	var missing, forbidden []string
-	for _, r := range referencesOf(&restored.Spec.Template.Spec) {
+	var changes []contentChange
+	used := referencesOf(&restored.Spec.Template.Spec)
+	for _, r := range used.all {
 		version := corev1.SchemeGroupVersion
 		key := client.ObjectKey{Namespace: p.State.App.Namespace, Name: r.name}
 		if other, isClusterScoped := clusterKinds[r.kind]; isClusterScoped {
@@ -60,14 +62,19 @@ func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, 
 		object := &metav1.PartialObjectMetadata{}
 		object.SetGroupVersionKind(version.WithKind(r.kind))
 		switch err := c.Get(ctx, key, object); {
+		case err != nil && !used.isRequired[r]:
+			// The pods start without an optional object.
 		case apierrors.IsNotFound(err), err == nil && r.kind == claimKind && object.DeletionTimestamp != nil: // no new pod gets such a claim
 			missing = append(missing, r.String())
 		case apierrors.IsForbidden(err):
 			forbidden = append(forbidden, r.String())
 		case err != nil:
 			p.warn("cannot check that %s exists, which revision %d needs: %s", r, p.number, printable.Text(err.Error()))
+		case r.kind == configMapKind, r.kind == secretKind:
+			changes = append(changes, contentChange{object: r, at: lastContentChange(object)})
 		}
 	}
+	p.warnOfChanges(changes)
 	if len(forbidden) > 0 {
 		p.warn("revision %d needs objects that you may not get, so their existence was not checked: %s", p.number, strings.Join(forbidden, ", "))
 	}
@@ -95,21 +102,27 @@ func (r *request) checkReferences(ctx context.Context, c client.Reader, p *Plan,
 
 // references collects distinct references, in the order of their first use.
 type references struct {
-	all  []reference
-	seen sets.Set[reference]
+	all []reference
+	// isRequired is false for an object of which every use is optional.
+	isRequired map[reference]bool
 }
 
 func (r *references) add(kind, name string, isOptional *bool) {
-	if ref := (reference{kind, name}); name != "" && !ptr.Deref(isOptional, false) && !r.seen.Has(ref) {
-		r.seen.Insert(ref)
+	if name == "" {
+		return
+	}
+	ref := reference{kind, name}
+	isRequired, isKnown := r.isRequired[ref]
+	if !isKnown {
 		r.all = append(r.all, ref)
 	}
+	r.isRequired[ref] = isRequired || !ptr.Deref(isOptional, false)
 }
 
-// referencesOf returns the objects that a pod needs to start. It can start without its imagePullSecrets, and Kubernetes creates the
+// referencesOf returns the objects that a pod uses when it starts. It can start without its imagePullSecrets, and Kubernetes creates the
 // default ServiceAccount.
-func referencesOf(pod *corev1.PodSpec) []reference {
-	r := &references{seen: sets.Set[reference]{}}
+func referencesOf(pod *corev1.PodSpec) *references {
+	r := &references{isRequired: map[reference]bool{}}
 	mounted := sets.Set[string]{}
 	if pod.ServiceAccountName != "default" {
 		r.add("ServiceAccount", pod.ServiceAccountName, nil)
@@ -131,7 +144,7 @@ func referencesOf(pod *corev1.PodSpec) []reference {
 			r.addVolume(volume)
 		}
 	}
-	return r.all
+	return r
 }
 
 func (r *references) addVariables(container *corev1.Container) {

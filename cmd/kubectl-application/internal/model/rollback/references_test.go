@@ -2,6 +2,7 @@ package rollback
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 )
 
@@ -18,7 +19,9 @@ func TestReferencesListOnlyTheObjectsThatAPodNeedsToStart(t *testing.T) {
 		volumes: "[PersistentVolumeClaim data]",
 		volumes + ", volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: d, mountPath: /d}]": "[ConfigMap c Secret s PersistentVolumeClaim data ConfigMap pc Secret ps]",
 	} {
-		if got := fmt.Sprint(referencesOf(&revisionOf(t, 1, "image: a, "+spec, "").Spec.Template.Spec)); got != want {
+		used := referencesOf(&revisionOf(t, 1, "image: a, "+spec, "").Spec.Template.Spec)
+		required := slices.DeleteFunc(used.all, func(r reference) bool { return !used.isRequired[r] })
+		if got := fmt.Sprint(required); got != want {
 			t.Errorf("%s: got %s, want %s", spec, got, want)
 		}
 	}
