@@ -32,7 +32,7 @@ func (r *Reporter) announceWarnings(app *v1alpha1.Application, mem *Memory, chil
 	// Each warning gets an equal share of the note, so that a long one hides no other.
 	const separator = "; "
 	start := "The API server warns about " + child.Describe() + ": "
-	end := fmt.Sprintf(" (generation %d)", app.Generation) // the plugin's wait command finds the Events of a release by this ending
+	end := generationSuffix(app)
 	share := (maxNote-len(start)-len(end))/len(child.Warnings) - len(separator)
 	var warnings []string
 	for _, warning := range child.Warnings {
@@ -40,4 +40,9 @@ func (r *Reporter) announceWarnings(app *v1alpha1.Application, mem *Memory, chil
 	}
 	r.Recorder.Eventf(app, fieldsOf(app, child.Kind, nil), corev1.EventTypeWarning,
 		v1alpha1.ReasonApplyWarning, actionReconcile, "%s", start+strings.Join(warnings, separator)+end)
+}
+
+// generationSuffix returns the ending by which the plugin's wait command finds the Events of a release.
+func generationSuffix(app *v1alpha1.Application) string {
+	return fmt.Sprintf(" (generation %d)", app.Generation)
 }

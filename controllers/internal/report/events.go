@@ -147,8 +147,9 @@ func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, mem *Memory, child
 		}
 		r.announceRetained(app, child)
 		if fields, note := status.Removed(child); len(fields) > 0 {
+			end := generationSuffix(app)
 			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning,
-				v1alpha1.ReasonFieldsRemoved, actionReconcile, "%s", printable.Line(note, maxNote))
+				v1alpha1.ReasonFieldsRemoved, actionReconcile, "%s", printable.Line(note, maxNote-len(end))+end)
 		}
 		if fields, note := status.Dropped(child); len(fields) > 0 {
 			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeNormal,

@@ -148,6 +148,8 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 	},
 		Entry("a readiness probe", "readiness", "Readiness probe failed: connection refused", "Liveness"),
 		Entry("a liveness probe during the back-off", "liveness-slow-start", "Liveness probe failed: statuscode: 500", "Readiness"),
+		Entry("a liveness probe beside combined Events",
+			"liveness", "Liveness probe failed: statuscode: 500", "(combined from similar events): Readiness"),
 		Entry("a liveness probe while the container runs again", "liveness", "Liveness probe failed: statuscode: 500", "Readiness"),
 	)
 

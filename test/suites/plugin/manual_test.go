@@ -93,7 +93,7 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 		file := writeFile(nextRelease("{image: '" + image + "', replicas: 2}")(ctx))
 		_, kubeconfig := serveLogs(logText("starting shop 1.1\nfatal: DATABASE_URL is not set\n"))
 		job := commands[0]
-		job.Script = strings.ReplaceAll(strings.TrimSpace(job.Script), "app.yaml", file) + " " + kubeconfig
+		job.Script = strings.ReplaceAll(strings.TrimSpace(job.Script), "app.yaml", file) + " --stable-for=5s " + kubeconfig
 		job.Shown = strings.ReplaceAll(job.Shown, "shop:1.1", image)
 		expectShownOutput(ctx, ".", job)
 	})

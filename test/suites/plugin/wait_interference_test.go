@@ -40,7 +40,7 @@ var _ = Describe("The CI job beside other field managers", withControllers, func
 		awaitRollout(ctx)
 		edit(ctx, "Reloader", theDeployment(ctx), "{spec: {paused: true}}")
 		applySpec(ctx, "{image: '"+unpullableImage+"', progressDeadlineSeconds: 3}")
-		session := startWait(ctx, "web", flag)
+		session := startWait(ctx, "web", flag, "--stable-for=1s")
 		Eventually(ctx, session.Out).Should(gbytes.Say(`paused by "Reloader"`))
 		r := plugin(ctx, "wait", "web", flag, "--timeout=1s")
 		Expect(r.code).To(Equal(1))

@@ -26,13 +26,25 @@ import (
 // the new pods for only a second.
 func runManualJob(ctx context.Context, spec string) result {
 	GinkgoHelper()
+	return runWithFile(ctx, manualScript("## In a CI pipeline")+" --stable-for=1s", spec)
+}
+
+// manualScript returns the first shell block below a heading of the page on releases.
+func manualScript(heading string) string {
+	GinkgoHelper()
 	page, err := os.ReadFile("../../../deploy/docs/release.md")
 	Expect(err).NotTo(HaveOccurred())
-	job := regexp.MustCompile("(?s)## In a CI pipeline.*?```sh\n(.*?)```").FindSubmatch(page)
-	Expect(job).To(HaveLen(2))
+	block := regexp.MustCompile("(?s)" + heading + ".*?```sh\n(.*?)```").FindSubmatch(page)
+	Expect(block).To(HaveLen(2))
+	return strings.TrimSpace(string(block[1]))
+}
+
+// runWithFile runs a script in a directory whose app.yaml has the spec.
+func runWithFile(ctx context.Context, script, spec string) result {
+	GinkgoHelper()
 	folder := GinkgoT().TempDir()
 	Expect(os.WriteFile(filepath.Join(folder, "app.yaml"), []byte(manifest(spec)), 0o600)).To(Succeed())
-	return pasteWithInput(ctx, fmt.Sprintf("cd '%s'\n%s --stable-for=1s", folder, strings.TrimSpace(string(job[1]))), "")
+	return pasteWithInput(ctx, fmt.Sprintf("cd '%s'\n%s", folder, script), "")
 }
 
 var _ = Describe("The wait command with --rollback-on-failure", withControllers, func() {
@@ -132,13 +144,14 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 
 	It("watches the new pods, rolls back at their third restart, and passes the next release", func(ctx SpecContext) {
 		startPodDriver(ctx)
-		givenRolledOut(ctx, "{image: 'a:1'}")
+		healthy := podlives.Healthy.Image("1")
+		givenRolledOut(ctx, imageOnly(healthy))
 		for _, story := range []podlives.Story{podlives.Crash, podlives.LivenessKill} {
 			applySpec(ctx, imageOnly(story.Image("2")))
 			r := plugin(ctx, "wait", "web", flag)
 			Expect(r.code).To(Equal(1))
 			Expect(r.stderr).To(ContainSubstring("restarted 3 times"))
-			Expect(theContainer(ctx).Image).To(Equal("a:1"))
+			Expect(theContainer(ctx).Image).To(Equal(healthy))
 		}
 
 		givenRolledOut(ctx, "{image: 'a:3'}")
@@ -212,7 +225,7 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		releaseRevision(ctx, fmt.Sprintf(recreated, unpullableImage, 600))
 		givenRolledOut(ctx, fmt.Sprintf(recreated, "a:1", 600))
 		applySpec(ctx, fmt.Sprintf(recreated, unpullableImage, 3))
-		r := plugin(ctx, "wait", "web", flag, "--timeout=45s")
+		r := plugin(ctx, "wait", "web", flag, "--timeout=45s", "--stable-for=1s")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(ContainSubstring("ProgressDeadlineExceeded"), Not(ContainSubstring("timed out"))))
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))

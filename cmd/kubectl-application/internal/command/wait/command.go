@@ -74,6 +74,7 @@ containers are not failing. It adds these rules, which --stable-for=0 turns off.
     they were ready, or at the third restart of a failing container whose pod has been ready or has displaced old pods.
   - --timeout ends the default period with success, unless a container is failing or most pods have lost their readiness or restarted
     twice. After two evictions the release fails too, but is not rolled back.
+  - Restored pods are watched by the same rules, and their earlier uptime counts. If they fail too, there is no second rollback.
 
 With --rollback-on-failure, the command also keeps watching when another field manager intervenes:
   - If the Deployment is up to date, a conflict on another child fails the release only after its pods have been judged.

@@ -47,8 +47,22 @@ func printEvents(ctx context.Context, t *target, s *state.State) {
 	for _, pod := range slices.Sorted(maps.Keys(s.PodEvents)) {
 		t.PodEvent(pod, s.PodEvents[pod])
 	}
+	printWarnings(ctx, t, s, v1alpha1.ReasonApplyWarning, v1alpha1.ReasonFieldsRemoved)
+}
+
+// warnOfRemovedFields prints the values of other managers that a successful release has removed, such as a hotfix.
+func warnOfRemovedFields(ctx context.Context, t *target, s *state.State) {
+	if s.App.Generation == 1 {
+		return // no field has left the first spec
+	}
+	ctx, cancel := context.WithTimeout(ctx, evidenceTimeout)
+	defer cancel()
+	printWarnings(ctx, t, s, v1alpha1.ReasonFieldsRemoved)
+}
+
+func printWarnings(ctx context.Context, t *target, s *state.State, reasons ...string) {
 	_ = s.ReadEvents(ctx, t.client) // the permission to list Events is optional
-	for _, warning := range t.tracker.ApplyWarnings(s) {
+	for _, warning := range t.tracker.Warnings(s, reasons...) {
 		t.Warn(warning)
 	}
 }

@@ -41,7 +41,12 @@ func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v roll
 		t.RollbackFailed(err)
 		return false
 	}
-	release := rollout.Release{UID: s.App.UID, AllowYielded: w.allowYielded, AllowUnreachable: true, PodsFirst: true, IsRollback: true}
+
+	// The restored pods can fail too, for example on a ConfigMap that the release has changed.
+	release := t.tracker.Release
+	release.IsRollback = true
+	release.AllowUnreachable = true
+	release.RequirePods = false
 	release.Image, _, _ = unstructured.NestedString(restored.Object, "spec", "image")
 	t.Restoring, t.tracker = p.Revision(), &rollout.Tracker{Release: release, Start: time.Now(), Timeout: w.timeout}
 	return true

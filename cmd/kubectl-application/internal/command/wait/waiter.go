@@ -153,6 +153,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 	case v.Outcome == rollout.Succeeded:
 		t.Print(v, nil)
 		t.Warn(v.Warning)
+		warnOfRemovedFields(ctx, t, r.state)
 		warnOfRemovedPorts(ctx, t, r.state)
 		w.warnOfLeftovers(t, r.state)
 		w.succeeded(t, v)

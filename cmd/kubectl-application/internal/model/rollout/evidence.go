@@ -72,9 +72,9 @@ func likelyContainer(pod *corev1.Pod, main string, now time.Time) podhealth.Find
 	return podhealth.Finding{}
 }
 
-// ApplyWarnings returns the API server's warnings about the children of this release, from the Events in a state. The
+// Warnings returns the messages of the Events in a state that are about this release, and have one of the reasons. The
 // operator ends each of these Events with the generation that it has applied.
-func (t *Tracker) ApplyWarnings(s *state.State) (warnings []string) {
+func (t *Tracker) Warnings(s *state.State, reasons ...string) (warnings []string) {
 	if t.first == nil || s.App.Spec.Image != t.Image {
 		return nil
 	}
@@ -82,7 +82,7 @@ func (t *Tracker) ApplyWarnings(s *state.State) (warnings []string) {
 		event := &s.Events[i]
 		for _, generation := range []int64{t.first.App.Generation, s.App.Generation} { // an autoscaler can add generations
 			warning, isOfRelease := strings.CutSuffix(event.Message, fmt.Sprintf(" (generation %d)", generation))
-			if isOfRelease && event.Reason == v1alpha1.ReasonApplyWarning && !slices.Contains(warnings, warning) {
+			if isOfRelease && slices.Contains(reasons, event.Reason) && !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}
 		}

@@ -39,7 +39,7 @@ type Release struct {
 	// PodsFirst postpones the failure for a rejected route, a conflict on another child or another tool's pause, so that
 	// they do not prevent the rollback of failing pods. It also fails a release whose failing pods were scaled to zero.
 	PodsFirst bool
-	// IsRollback reduces a conflict on another child to a warning. It requires PodsFirst.
+	// IsRollback reduces a conflict on another child to a warning, and lets the timeout end any period. It requires PodsFirst.
 	IsRollback bool
 	// StableFor is how long the new pods must have been ready without a restart. If IsStableForDefault is set, a slow
 	// probe prolongs that period, and the timeout ends it with success unless the pods keep failing.

@@ -54,21 +54,29 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	p := t.period(watched)
 	v = success(o)
 	v.Message += p.caveat
-	due := since.Add(p.length)
-	if !o.now.Before(due) {
+	if o.now.Sub(since) >= p.length {
 		return v
 	}
+	return t.duringPeriod(v, o, pods, p, since)
+}
 
-	// The timeout cuts the default period short, unless the pods keep failing.
-	if t.IsStableForDefault && !o.now.Before(t.Deadline()) {
-		keepFailing := t.hasCrashing(pods, o.now) || t.hasRepeatedOutages(o, pods) || t.evicted.Len() >= evictionsAtTimeout
-		if !keepFailing {
-			v.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s%s",
-				o.now.Sub(since).Truncate(time.Second), p.length, t.interruptions(pods))
-			return v
-		}
+// duringPeriod returns the verdict on pods that have been up since a time, but not yet for their period. The timeout cuts the
+// default period and that of a rollback short with the given success, unless the pods keep failing.
+func (t *Tracker) duringPeriod(success Verdict, o observation, pods []*corev1.Pod, p period, since time.Time) Verdict {
+	subject, health := "new pods", ""
+	if t.IsRollback {
+		subject, health = "restored pods", ", and are healthy so far"
 	}
-	return Verdict{Message: fmt.Sprintf("waiting until the new pods have been ready for %s%s", p.length, p.reason), Due: due, isAboutPods: true}
+
+	mayEndEarly := t.IsStableForDefault || t.IsRollback
+	keepFailing := t.hasCrashing(pods, o.now) || t.hasRepeatedOutages(o, pods) || t.evicted.Len() >= evictionsAtTimeout
+	if !mayEndEarly || keepFailing || o.now.Before(t.Deadline()) {
+		message := fmt.Sprintf("waiting until the %s have been ready for %s%s", subject, p.length, p.reason)
+		return Verdict{Message: message, Due: since.Add(p.length), isAboutPods: true}
+	}
+	success.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s%s%s",
+		o.now.Sub(since).Truncate(time.Second), p.length, health, t.interruptions(pods))
+	return success
 }
 
 // allUpSince returns since when all of the pods have been ready without a restart or an eviction, if all are ready.

@@ -20,6 +20,8 @@ const (
 	maxPodEventLists = 3
 	// maxEventMessage bounds the message of an Event, in bytes. It can contain the output of a probe.
 	maxEventMessage = 1024
+	// combinedPrefix begins the message once the kubelet has sent many Events with the same reason.
+	combinedPrefix = "(combined from similar events): "
 )
 
 // ReadPodEvents reads the kubelet's Warning Event for one of the given pods with each cause. Only that Event names a missing
@@ -92,7 +94,10 @@ func (c PodCause) explainingEvent(events []corev1.Event) *corev1.Event {
 		return new(slices.MaxFunc(warnings, func(a, b corev1.Event) int { return LastSeen(&a).Compare(LastSeen(&b)) }))
 	}
 	anyProbeBut := func(kind string) *corev1.Event {
-		return newest(func(e *corev1.Event) bool { return c.isProbeFailure(e) && !strings.HasPrefix(e.Message, kind) })
+		return newest(func(e *corev1.Event) bool {
+			message := strings.TrimPrefix(e.Message, combinedPrefix)
+			return c.isProbeFailure(e) && !strings.HasPrefix(message, kind)
+		})
 	}
 
 	switch {

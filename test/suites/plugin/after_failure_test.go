@@ -1,0 +1,137 @@
+package plugin
+
+import (
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
+	"github.com/onsi/gomega/gexec"
+
+	"mycompany.io/application-operator/test/support/podlives"
+)
+
+var _ = Describe("After its rollback, the job", withControllers, func() {
+	const flag = "--rollback-on-failure"
+	withImage := func(image string) string { return "{image: '" + image + "'}" }
+
+	It("reports restored pods that crash after they were ready, and does not roll back again", func(ctx SpecContext) {
+		pods, restored := startPodDriver(ctx), podlives.JustReady.Image("1")
+		for _, image := range []string{podlives.Healthy.Image("0"), restored, podlives.JustReady.Image("2")} {
+			releaseWorkingRevision(ctx, withImage(image))
+		}
+		pods.Switch(podlives.Crash)
+		session := startWait(ctx, "web", flag)
+		Eventually(ctx, session.Out).Should(gbytes.Say("waiting until the restored pods have been ready for 1m0s"))
+
+		pods.Switch(podlives.Crash)
+		Eventually(ctx, session).Should(gexec.Exit(1))
+		Expect(session.Err).To(gbytes.Say("revision 2, which has not rolled out either: .*restarted 3 times"))
+		Expect(string(session.Out.Contents())).NotTo(ContainSubstring("was rolled back"))
+		Expect(theApplication(ctx).Spec.Image).To(Equal(restored))
+	})
+
+	DescribeTable("does not call healthy pods failed:", func(ctx SpecContext, stableFor string, output OmegaMatcher) {
+		startPodDriver(ctx)
+		releaseWorkingRevision(ctx, withImage(podlives.Healthy.Image("1")))
+		releaseRevision(ctx, "{image: '"+unpullableImage+"', progressDeadlineSeconds: 1}")
+		r := plugin(ctx, "wait", "web", flag, "--timeout=5s", stableFor)
+		Expect(r.code).To(Equal(1))
+		Expect(r.stdout).To(And(ContainSubstring("was rolled back to revision 1"), output))
+		Expect(r.stderr).NotTo(ContainSubstring("rolled out either"))
+	},
+		Entry("old pods that have kept serving add no wait", "--stable-for=1m", Not(MatchRegexp("have been ready for|--timeout"))),
+		Entry("the timeout ends a longer period", "--stable-for=1h", MatchRegexp("--timeout has passed, .*healthy so far")),
+	)
+})
+
+var _ = It("A rollback warns in one line of the ConfigMaps and Secrets that have changed since its revision", withControllers, func(ctx SpecContext) {
+	const uses = `envFrom: [{configMapRef: {name: edited}}, {configMapRef: {name: labelled}}, {configMapRef: {name: earlier}},
+		{secretRef: {name: keys, optional: true}}, {secretRef: {name: absent, optional: true}}]}`
+	change := func(object string) { mustKubectl(ctx, "patch", object, `--patch={"data": {"a": "bmV3"}}`) }
+	awaitNextSecond := func() { // timestamps have whole seconds
+		Eventually(ctx, time.Now).Should(BeTemporally(">", time.Now().Truncate(time.Second).Add(time.Second)))
+	}
+	for _, name := range []string{"edited", "labelled", "earlier", "unused"} {
+		mustKubectl(ctx, "create", "configmap", name, "--from-literal=a=old")
+	}
+	mustKubectl(ctx, "create", "secret", "generic", "keys", "--from-literal=a=old")
+
+	By("editing a ConfigMap between two rollouts of the same ReplicaSet")
+	releaseWorkingRevision(ctx, "{image: a:1, "+uses)
+	releaseWorkingRevision(ctx, "{image: a:2, "+uses)
+	awaitNextSecond()
+	change("configmap/earlier")
+	releaseWorkingRevision(ctx, "{image: a:1, "+uses)
+	releaseRevision(ctx, "{image: '"+unpullableImage+"', "+uses)
+	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(BeEmpty())
+
+	By("editing objects after the last rollout")
+	awaitNextSecond()
+	change("configmap/edited")
+	change("configmap/unused")
+	change("secret/keys")
+	mustKubectl(ctx, "label", "configmap/labelled", "a=b")
+	namesChanges := MatchRegexp(`Warning: .*does not restore.*: ConfigMap edited at \S+Z, Secret keys at \S+Z\. `)
+	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(namesChanges)
+	Expect(plugin(ctx, "wait", "web", "--rollback-on-failure", "--timeout=1s").stderr).To(namesChanges)
+})
+
+var _ = It("A passing job names the hotfix that its release has removed, and the next job does not", withControllers, func(ctx SpecContext) {
+	releaseWorkingRevision(ctx, "{image: a:bad}")
+	mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix")
+	awaitConflicts(ctx)
+	r := runManualJob(ctx, "{image: a:bad, containerName: main}")
+	Expect(r.code).To(BeZero())
+	Expect(r.stderr).To(MatchRegexp(`Warning: .*has lost values.*containers\[name="app"\].image of "kubectl-set"`))
+
+	r = runManualJob(ctx, "{image: a:2, containerName: main}")
+	Expect(r.code).To(BeZero())
+	Expect(r.stderr).NotTo(ContainSubstring("has lost values"))
+})
+
+var _ = It("The manual's pipeline for kubectl passes a good release, and fails others with their cause", withControllers, func(ctx SpecContext) {
+	script := `kubectl() { command kubectl --namespace=` + namespace + ` "$@"; }` + "\n" + manualScript("### Without the plugin")
+	Expect(runWithFile(ctx, script, "{image: a:1}").code).To(BeZero())
+	Expect(theDeployment(ctx).Status.AvailableReplicas).To(BeEquivalentTo(1))
+
+	expectFailure := func(timeout, spec, cause string) {
+		GinkgoHelper()
+		Expect(script).To(ContainSubstring(timeout))
+		r := runWithFile(ctx, strings.Replace(script, timeout, "--timeout=3s", 1), spec)
+		Expect(r.code).To(Equal(1))
+		Expect(r.stdout).To(ContainSubstring(cause))
+	}
+	expectFailure("--timeout=1m", "{image: a:2, volumeMounts: [{name: dta, mountPath: /data}]}", "mounts the volume dta")
+	expectFailure("--timeout=15m", "{image: '"+unpullableImage+"'}", "Deployment web")
+	mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix")
+	expectFailure("--timeout=1m", "{image: a:3}", `is owned by "kubectl-set"`)
+})
+
+var _ = DescribeTable("render and the status both name the spec's field for", func(ctx SpecContext, fields, name string) {
+	spec := "{image: a:1, port: 80, expose: ClusterIP, " + fields + "}"
+	r := pluginWithInput(ctx, manifest(spec), "render", "--filename=-")
+	givenHandled(ctx, spec)
+	if name == "" {
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(synced(ctx)).To(BeEquivalentTo("True"))
+		return
+	}
+	Expect(r.code).To(Equal(1))
+	Expect(r.stdout).To(BeEmpty())
+	Expect(r.stderr).To(ContainSubstring(": " + name + ": Invalid value"))
+	Expect(theApplication(ctx).Status.Message).To(MatchRegexp(`The API server rejects \w+ web: ` + name + ": Invalid value"))
+},
+	Entry("the value of a pod label", "podLabels: {version: 1.2.0+ab12}", "spec.podLabels"),
+	Entry("a pod label beside valid ones in spec.deployment",
+		"podLabels: {version: 1+a}, deployment: {spec: {template: {metadata: {labels: {a: b}}}}}", "spec.podLabels"),
+	Entry("a pod label in spec.deployment beside valid short ones",
+		"podLabels: {a: b}, deployment: {spec: {template: {metadata: {labels: {version: 1+a}}}}}", "spec.deployment.spec.template.metadata.labels"),
+	Entry("the key of a pod annotation", "podAnnotations: {a/b/c: d}", "spec.podAnnotations"),
+	Entry("a label of all children", "labels: {team: a b}", "spec.labels"),
+	Entry("a label of the Service", "labels: {a: b}, serviceLabels: {team: a b}", "spec.serviceLabels"),
+	Entry("the key of an annotation of the Service", "serviceAnnotations: {a b: c}", "spec.serviceAnnotations"),
+	Entry("a node selector", "nodeSelector: {pool: a b}", "spec.nodeSelector"),
+	Entry("no unusual but valid value", "podLabels: {example.com/a: ''}, podAnnotations: {Example.com/A: 1.2+a b}", ""),
+)
