@@ -10,12 +10,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// completeContainer adds the ports to the main container, and removes the empty values that count as unset.
-func completeContainer(app *v1alpha1.Application, c *corev1ac.ContainerApplyConfiguration) {
-	for _, p := range portsOf(app) {
-		c.WithPorts(p.inContainer())
-	}
-
+// dropEmptyValues removes the empty values that count as unset from the main container.
+func dropEmptyValues(c *corev1ac.ContainerApplyConfiguration) {
 	if c.Resources != nil && reflect.ValueOf(*c.Resources).IsZero() {
 		c.Resources = nil
 	}

@@ -24,6 +24,7 @@ type copies map[string]json.RawMessage
 func copiesOf(app *v1alpha1.Application) (copies, error) {
 	spec := app.Spec
 	spec.Deployment, spec.Service = nil, nil
+	spec.Selector = nil // the builders use app.Selector, which also has the default
 	shortOnly := spec.DeepCopy()
 	dropNullQuantities(shortOnly)
 	values, err := convert[copies](shortOnly)
@@ -33,11 +34,11 @@ func copiesOf(app *v1alpha1.Application) (copies, error) {
 	return *values, nil
 }
 
-// asChild returns the content of a child with the values of its selected rows at their paths.
-func (c copies) asChild(app *v1alpha1.Application, kind *Kind, selected func(*shortRow) bool) map[string]any {
+// asChild returns the content of a child with the values of its parsed rows at their paths.
+func (c copies) asChild(app *v1alpha1.Application, kind *Kind) map[string]any {
 	content := map[string]any{}
 	for i := range shortRows {
-		if row := &shortRows[i]; c[row.name] != nil && row.childKind() == kind && selected(row) {
+		if row := &shortRows[i]; c[row.name] != nil && row.childKind() == kind && row.isParsed() {
 			objectAt(content, row.in(app))[row.childName()] = c[row.name]
 		}
 	}
@@ -79,7 +80,7 @@ func objectAt(object map[string]any, path fieldpath.Path) map[string]any {
 // the same rules and give the same child. It replaces the values by their normal forms, adds the problems under the names
 // of the short fields, and returns the fields that they set in the child. It skips the basic fields.
 func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, child *Child, invalid *partial.InvalidError) (*fieldpath.Set, error) {
-	content := c.asChild(app, child.Kind, (*shortRow).isParsed)
+	content := c.asChild(app, child.Kind)
 	if len(content) == 0 {
 		return fieldpath.NewSet(), nil
 	}
@@ -137,8 +138,12 @@ func shortSpelling(app *v1alpha1.Application, child *Child, long string) string 
 	return "spec"
 }
 
-// dropNullQuantities removes the resources of init containers and volumes whose quantity is null, which would be encoded as "0".
+// dropNullQuantities removes the resources of containers and volumes whose quantity is null, which would be encoded as "0".
 func dropNullQuantities(spec *v1alpha1.ApplicationSpec) {
+	if resources := spec.Resources; resources != nil {
+		resources.Limits = withoutNulls(resources.Limits)
+		resources.Requests = withoutNulls(resources.Requests)
+	}
 	for i := range spec.InitContainers {
 		if resources := spec.InitContainers[i].Resources; resources != nil {
 			resources.Limits = withoutNulls(resources.Limits)

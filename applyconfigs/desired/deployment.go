@@ -3,7 +3,6 @@ package desired
 import (
 	"fmt"
 
-	corev1 "k8s.io/api/core/v1"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
@@ -14,36 +13,84 @@ import (
 // deploymentWith builds the Deployment. It sets a field only if the spec has it, because the operator owns every field
 // that it applies. A With method sets nothing when it gets nil or no items.
 func deploymentWith(app *v1alpha1.Application, values copies) (*appsv1ac.DeploymentApplyConfiguration, error) {
-	spec, err := specFromTable(app, values)
+	short, err := convert[shortConfigurations](values)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("short fields of Application %s/%s: %w", app.Namespace, app.Name, err)
 	}
-	nested, err := convertNested(app)
-	if err != nil {
-		return nil, err
-	}
-	container := &spec.Template.Spec.Containers[0] // WithContainers would append a second one
 
-	container.WithName(app.ContainerName()).
+	container := corev1ac.Container().
+		WithName(app.ContainerName()).
 		WithImage(app.Spec.Image).
 		WithCommand(app.Spec.Command...).
-		WithArgs(app.Spec.Args...).
-		WithEnv(nested.Env...).WithEnvFrom(nested.EnvFrom...).
-		WithResources(nested.Resources).
-		WithLivenessProbe(nested.LivenessProbe).WithReadinessProbe(nested.ReadinessProbe).WithStartupProbe(nested.StartupProbe)
-	if app.Spec.Replicas != nil { // otherwise an autoscaler or kubectl scale owns the count
-		spec.WithReplicas(*app.Spec.Replicas)
-	}
-	if app.Spec.ImagePullPolicy != "" {
+		WithArgs(app.Spec.Args...)
+	if app.Spec.ImagePullPolicy != "" { // otherwise the API server chooses, and the operator does not own the field
 		container.WithImagePullPolicy(app.Spec.ImagePullPolicy)
 	}
-	completeContainer(app, container)
-	addPodLabels(app, spec.Template)
+	container.
+		WithEnv(short.Env...).
+		WithEnvFrom(short.EnvFrom...).
+		WithResources(short.Resources).
+		WithLivenessProbe(short.LivenessProbe).
+		WithReadinessProbe(short.ReadinessProbe).
+		WithStartupProbe(short.StartupProbe).
+		WithLifecycle(short.Lifecycle).
+		WithSecurityContext(short.SecurityContext).
+		WithVolumeMounts(short.VolumeMounts...)
+	for _, p := range portsOf(app) {
+		container.WithPorts(p.inContainer())
+	}
+	dropEmptyValues(container)
+
+	pod := corev1ac.PodSpec().
+		WithContainers(container).
+		WithInitContainers(short.InitContainers...).
+		WithVolumes(short.Volumes...).
+		WithImagePullSecrets(short.ImagePullSecrets...).
+		WithSecurityContext(short.PodSecurityContext).
+		WithNodeSelector(short.NodeSelector).
+		WithTolerations(short.Tolerations...).
+		WithAffinity(short.Affinity).
+		WithTopologySpreadConstraints(short.TopologySpreadConstraints...)
+	ifSet(short.ServiceAccountName, pod.WithServiceAccountName)
+	ifSet(short.AutomountServiceAccountToken, pod.WithAutomountServiceAccountToken)
+	ifSet(short.TerminationGracePeriodSeconds, pod.WithTerminationGracePeriodSeconds)
+	ifSet(short.PriorityClassName, pod.WithPriorityClassName)
+
+	template := corev1ac.PodTemplateSpec().
+		WithLabels(podLabels(app)).
+		WithLabels(short.PodLabels). // these replace generated labels of the same name
+		WithAnnotations(short.PodAnnotations).
+		WithSpec(pod)
+
+	spec := appsv1ac.DeploymentSpec().
+		WithSelector(selectorOf(app)).
+		WithTemplate(template).
+		WithStrategy(short.Strategy)
+	ifSet(app.Spec.Replicas, spec.WithReplicas) // otherwise an autoscaler or kubectl scale owns the count
+	ifSet(short.MinReadySeconds, spec.WithMinReadySeconds)
+	ifSet(short.RevisionHistoryLimit, spec.WithRevisionHistoryLimit)
+	ifSet(short.ProgressDeadlineSeconds, spec.WithProgressDeadlineSeconds)
 
 	return appsv1ac.Deployment(app.Name, app.Namespace).
 		WithLabels(commonLabels(app)).
 		WithOwnerReferences(controllerReference(app)).
-		WithSpec(spec.WithSelector(nested.Selector)), nil
+		WithSpec(spec), nil
+}
+
+// ifSet calls the With method of a scalar field, unless the spec omits the value. Such a method would also set a zero.
+func ifSet[Value, Configuration any](value *Value, with func(Value) Configuration) {
+	if value != nil {
+		with(*value)
+	}
+}
+
+func selectorOf(app *v1alpha1.Application) *metav1ac.LabelSelectorApplyConfiguration {
+	from := app.Selector()
+	selector := metav1ac.LabelSelector().WithMatchLabels(from.MatchLabels)
+	for _, e := range from.MatchExpressions {
+		selector.WithMatchExpressions(metav1ac.LabelSelectorRequirement().WithKey(e.Key).WithOperator(e.Operator).WithValues(e.Values...))
+	}
+	return selector
 }
 
 // Deployment returns the Deployment that is generated from the short fields of app. [ForApplication] also merges
@@ -61,56 +108,4 @@ func Deployment(app *v1alpha1.Application) (*appsv1ac.DeploymentApplyConfigurati
 
 func buildDeployment(app *v1alpha1.Application, in buildInput) (any, error) {
 	return deploymentWith(app, in.copies)
-}
-
-// specFromTable returns a spec with the fields that shortRows copies without further code, such as volumes and tolerations.
-// It always has a pod template whose only container is the main one.
-func specFromTable(app *v1alpha1.Application, values copies) (*appsv1ac.DeploymentSpecApplyConfiguration, error) {
-	content := values.asChild(app, DeploymentKind, (*shortRow).isParsed)
-	objectAt(content, mainContainer(app))
-	copied, err := convert[appsv1ac.DeploymentApplyConfiguration](content)
-	if err != nil {
-		return nil, fmt.Errorf("short fields of Application %s/%s: %w", app.Namespace, app.Name, err)
-	}
-	return copied.Spec, nil
-}
-
-// nestedFields has the apply configurations of the spec's fields that are Kubernetes objects themselves.
-type nestedFields struct {
-	Env            []*corev1ac.EnvVarApplyConfiguration             `json:"env"`
-	EnvFrom        []*corev1ac.EnvFromSourceApplyConfiguration      `json:"envFrom"`
-	Resources      *corev1ac.ResourceRequirementsApplyConfiguration `json:"resources"`
-	LivenessProbe  *corev1ac.ProbeApplyConfiguration                `json:"livenessProbe"`
-	ReadinessProbe *corev1ac.ProbeApplyConfiguration                `json:"readinessProbe"`
-	StartupProbe   *corev1ac.ProbeApplyConfiguration                `json:"startupProbe"`
-	Selector       *metav1ac.LabelSelectorApplyConfiguration        `json:"selector"`
-}
-
-func convertNested(app *v1alpha1.Application) (*nestedFields, error) {
-	s := &app.Spec
-	from := v1alpha1.ApplicationSpec{
-		Env: s.Env, EnvFrom: s.EnvFrom, LivenessProbe: s.LivenessProbe, ReadinessProbe: s.ReadinessProbe, StartupProbe: s.StartupProbe,
-	}
-	if r := s.Resources; r != nil {
-		from.Resources = &corev1.ResourceRequirements{Limits: withoutNulls(r.Limits), Requests: withoutNulls(r.Requests), Claims: r.Claims}
-	}
-	nested, err := convert[nestedFields](from)
-	if err == nil {
-		nested.Selector, err = convert[metav1ac.LabelSelectorApplyConfiguration](app.Selector())
-	}
-	if err != nil {
-		return nil, fmt.Errorf("pod with container %s of Application %s/%s: %w", app.ContainerName(), app.Namespace, app.Name, err)
-	}
-	return nested, nil
-}
-
-// addPodLabels adds the generated labels, except those that spec.podLabels has set already.
-func addPodLabels(app *v1alpha1.Application, template *corev1ac.PodTemplateSpecApplyConfiguration) {
-	labels := podLabels(app)
-	if template.ObjectMetaApplyConfiguration != nil {
-		for name := range template.Labels {
-			delete(labels, name)
-		}
-	}
-	template.WithLabels(labels)
 }

@@ -33,7 +33,7 @@ func ShortFields(app *v1alpha1.Application) []ShortField {
 	return fields
 }
 
-// shortRow defines a short field. A row that is neither basic nor derived is a plain copy, which needs no further code.
+// shortRow defines a short field. The builder of its child sets it by name.
 type shortRow struct {
 	name string
 	// kind is the kind of the child. It defaults to the Deployment.
@@ -42,12 +42,12 @@ type shortRow struct {
 	in func(*v1alpha1.Application) fieldpath.Path
 	as string
 
-	// basic marks a copied field that deploymentWith sets with a typed call. The CRD and validateSpec validate it, and it
+	// basic marks a copied field that the CRD and validateSpec validate, and that
 	// is the source of its path even while it is unset. The other copied fields are parsed like a partial object.
 	basic bool
 	// common marks a copied field that every child gets. It gives way to the child's own short fields and partial object.
 	common bool
-	// derived marks a field that is not a plain copy, so that the builder of the child has code for it.
+	// derived marks a field that is not a plain copy.
 	derived bool
 	// source implements [Sources.Of] for a derived field. rest is relative to the row's path.
 	source func(app *v1alpha1.Application, rest fieldpath.Path) (Source, bool)

@@ -32,9 +32,13 @@ var longFormFields = []string{
 	"args", "command", "env", "envFrom", "image", "imagePullPolicy", "livenessProbe", "readinessProbe", "replicas", "resources", "startupProbe",
 }
 
-// recentFields got their short fields after the others. Specs in the short form have them in spec.deployment too, so there they say
-// nothing about the form.
-var recentFields = []string{"priorityClassName", "progressDeadlineSeconds", "revisionHistoryLimit", "strategy"}
+// firstShortFields are the fields that the short form has had from its beginning. The list is frozen: a spec in the short form
+// can have any later field in spec.deployment, so such a field says nothing about the form.
+var firstShortFields = []string{
+	"affinity", "automountServiceAccountToken", "imagePullSecrets", "initContainers", "lifecycle", "minReadySeconds", "nodeSelector",
+	"podAnnotations", "podLabels", "podSecurityContext", "securityContext", "serviceAccountName", "terminationGracePeriodSeconds",
+	"tolerations", "topologySpreadConstraints", "volumeMounts", "volumes",
+}
 
 // Uses reports whether Applications of this form use a copied short field.
 func (f Form) Uses(field string) bool {
@@ -50,7 +54,7 @@ func FormOf(application *unstructured.Unstructured, app *v1alpha1.Application) F
 		case !field.Copied || field.Kind != desired.DeploymentKind || LongForm.Uses(field.Name):
 		case ownership.ValueAt(application.Object, fieldpath.MakePathOrDie("spec", field.Name)) != nil:
 			return ShortForm
-		case ownership.ValueAt(content, field.Path) != nil && !slices.Contains(recentFields, field.Name):
+		case ownership.ValueAt(content, field.Path) != nil && slices.Contains(firstShortFields, field.Name):
 			form = LongForm
 		}
 	}

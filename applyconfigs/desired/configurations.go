@@ -1,0 +1,41 @@
+package desired
+
+import (
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+)
+
+// shortConfigurations has the Deployment's short fields in the types that the With methods take. It is decoded from the
+// normalized copies, so each tag is the field's name in the spec, and an unset field is nil.
+type shortConfigurations struct {
+	Env             []*corev1ac.EnvVarApplyConfiguration             `json:"env"`
+	EnvFrom         []*corev1ac.EnvFromSourceApplyConfiguration      `json:"envFrom"`
+	Resources       *corev1ac.ResourceRequirementsApplyConfiguration `json:"resources"`
+	LivenessProbe   *corev1ac.ProbeApplyConfiguration                `json:"livenessProbe"`
+	ReadinessProbe  *corev1ac.ProbeApplyConfiguration                `json:"readinessProbe"`
+	StartupProbe    *corev1ac.ProbeApplyConfiguration                `json:"startupProbe"`
+	Lifecycle       *corev1ac.LifecycleApplyConfiguration            `json:"lifecycle"`
+	SecurityContext *corev1ac.SecurityContextApplyConfiguration      `json:"securityContext"`
+	VolumeMounts    []*corev1ac.VolumeMountApplyConfiguration        `json:"volumeMounts"`
+
+	InitContainers            []*corev1ac.ContainerApplyConfiguration                `json:"initContainers"`
+	Volumes                   []*corev1ac.VolumeApplyConfiguration                   `json:"volumes"`
+	ImagePullSecrets          []*corev1ac.LocalObjectReferenceApplyConfiguration     `json:"imagePullSecrets"`
+	PodSecurityContext        *corev1ac.PodSecurityContextApplyConfiguration         `json:"podSecurityContext"`
+	Tolerations               []*corev1ac.TolerationApplyConfiguration               `json:"tolerations"`
+	Affinity                  *corev1ac.AffinityApplyConfiguration                   `json:"affinity"`
+	TopologySpreadConstraints []*corev1ac.TopologySpreadConstraintApplyConfiguration `json:"topologySpreadConstraints"`
+
+	NodeSelector                  map[string]string `json:"nodeSelector"`
+	PodLabels                     map[string]string `json:"podLabels"`
+	PodAnnotations                map[string]string `json:"podAnnotations"`
+	ServiceAccountName            *string           `json:"serviceAccountName"`
+	AutomountServiceAccountToken  *bool             `json:"automountServiceAccountToken"`
+	TerminationGracePeriodSeconds *int64            `json:"terminationGracePeriodSeconds"`
+	PriorityClassName             *string           `json:"priorityClassName"`
+
+	Strategy                *appsv1ac.DeploymentStrategyApplyConfiguration `json:"strategy"`
+	MinReadySeconds         *int32                                         `json:"minReadySeconds"`
+	RevisionHistoryLimit    *int32                                         `json:"revisionHistoryLimit"`
+	ProgressDeadlineSeconds *int32                                         `json:"progressDeadlineSeconds"`
+}
