@@ -107,15 +107,20 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return r.finalize(ctx, writeCtx, app, mem)
 	}
 
+	// Rule 1: the desired state has only the fields that the operator owns.
 	want, proceed, err := r.prepare(ctx, writeCtx, app, mem)
 	if !proceed {
 		return err
 	}
-	children, results, err := r.applyChildren(writeCtx, app, mem, want)
+
+	// Rule 2: apply it as the field manager "application-operator", and never with force.
+	children, err := r.Children.Sync(writeCtx, app, want, &mem.children)
 	if err != nil {
 		return err
 	}
-	return r.applyStatus(ctx, writeCtx, app, mem, children, results)
+
+	// Rule 3: if another manager owns a field with a different value, the status shows that conflict.
+	return r.applyStatus(ctx, writeCtx, app, mem, children)
 }
 
 // prepare returns the desired state, which builds each apply configuration on demand, with only the fields that the operator owns.
@@ -144,28 +149,10 @@ func (r *Reconciler) prepare(ctx, writeCtx context.Context, app *v1alpha1.Applic
 	return want, true, nil
 }
 
-// applyChildren applies the desired state as the field manager "application-operator", and never with force. If another
-// manager owns a field with a different value, the child's result has that conflict.
-func (r *Reconciler) applyChildren(
-	ctx context.Context, app *v1alpha1.Application, mem *memory, want *child.Desired,
-) (*child.Set, []*outcome.Result, error) {
-	children, err := r.Children.Read(ctx, app, want, &mem.children)
-	if err != nil {
-		return nil, nil, err
-	}
-
-	// Take over the fields of former managers, plan the applies, and send them. A stage records an error in the result of
-	// its child, which the later stages then skip.
-	children.Migrate(ctx)
-	children.Plan()
-	return children, children.Apply(ctx), nil
-}
-
 // applyStatus applies the status as the field manager "application-operator-status". The status shows each conflict with
 // its field, its manager and the remedy.
-func (r *Reconciler) applyStatus(
-	ctx, writeCtx context.Context, app *v1alpha1.Application, mem *memory, children *child.Set, results []*outcome.Result,
-) error {
+func (r *Reconciler) applyStatus(ctx, writeCtx context.Context, app *v1alpha1.Application, mem *memory, children child.Synced) error {
+	results := children.Results
 	r.Reporter.AnnounceApplies(app, &mem.reported, results)
 	throttling := r.recordThrottling(mem, results)
 	history := mem.history.Observe(app, results, r.Clock.Now())
@@ -174,8 +161,8 @@ func (r *Reconciler) applyStatus(
 	}
 	derived := status.Derive(app, throttling, r.Clock.Now(), results...)
 	derived.History = history
-	derived.MutationDigest = children.MutationDigest()
-	derived.OptionalChildren = children.OptionalChildren()
+	derived.MutationDigest = children.MutationDigest
+	derived.OptionalChildren = children.OptionalChildren
 	r.addPodFailure(writeCtx, app, mem, &derived, results)
 	return r.Reporter.Report(ctx, app, &mem.reported, &derived, results...)
 }

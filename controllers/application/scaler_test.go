@@ -3,6 +3,7 @@ package application
 import (
 	"context"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -56,6 +57,20 @@ func TestRetiredAutoscalerIsNotPinnedToAYieldedCount(t *testing.T) {
 		isYielded := count != *app.Spec.Replicas
 		if _, err := reconcileOnce(t, r); err != nil || s.received(pinAutoscaler) == isYielded {
 			t.Errorf("%s: requests %v, %v", name, s.requests, err)
+		}
+	}
+}
+
+// The fake server does not store the pin, as if admission had reverted it.
+func TestRetiredAutoscalerIsPinnedOnceAndDeletedAfterADelay(t *testing.T) {
+	r, s, _ := withRetiredAutoscaler(t)
+	for _, step := range []struct {
+		after     time.Duration
+		deletions int
+	}{{0, 0}, {time.Second, 0}, {2 * time.Second, 1}} {
+		s.clock.SetTime(fixture.Start.Add(step.after))
+		if _, err := reconcileOnce(t, r); err != nil || s.count(pinAutoscaler) != 1 || s.count(deleteAutoscaler) != step.deletions {
+			t.Fatalf("after %s: requests %v, %v", step.after, s.requests, err)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (s *Set) admit(priority pace.Priority, c *child, toDryRun ...*child) error 
 		isRetry, _ := s.backOff(f)
 		free = free || isRetry
 	}
-	if !free && !c.repeating {
+	if !free && c.repeats == 0 {
 		if err := s.mem.Budget.Spend(priority, s.Clock.Now()); err != nil {
 			return err
 		}

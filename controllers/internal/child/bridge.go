@@ -68,7 +68,7 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // skip admit: the back-off belongs to the rejected apply
 		return err
 	}
-	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
+	result, err := s.Applier.Execute(ctx, plan, s.options(ctx, c, followPods))
 	s.suspectIfUnanswered(c, err)
 	s.observe(c, result.Object)
 	if err == nil && interim == yielded.Target {

@@ -93,8 +93,8 @@ func (s *Syncer) cachesOf(ctx context.Context, row *desired.Child) (*Caches, err
 	return &Caches{Own: s.Client, Foreign: s.Foreign}, nil
 }
 
-// OptionalChildren returns the value of status.optionalChildren. A kind that cannot be read keeps its entry.
-func (s *Set) OptionalChildren() (kinds []string) {
+// optionalChildren returns the value of status.optionalChildren. A kind that cannot be read keeps its entry.
+func (s *Set) optionalChildren() (kinds []string) {
 	for _, c := range s.children {
 		if !c.IsOptional() {
 			continue

@@ -20,10 +20,10 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Migrate ends the claims that no manager will release: those of an older operator, of a retired autoscaler, and of
+// migrateAll ends the claims that no manager will release: those of an older operator, of a retired autoscaler, and of
 // one-time managers on the spec's values. Such a claim would keep a field after it leaves the spec, and would conflict with
 // its next change. together.Plan decides them all, and one patch of managedFields stores the result, under an optimistic lock.
-func (s *Set) Migrate(ctx context.Context) {
+func (s *Set) migrateAll(ctx context.Context) {
 	for _, c := range s.children {
 		if !c.decided() && !s.awaitsDeployment(c) {
 			s.migrate(ctx, c)
@@ -119,7 +119,7 @@ func (s *Set) hasOneTimeClaim(c *child) bool {
 
 	intents, err := s.want.intents()
 	if err != nil {
-		return false // Plan reports the invalid spec
+		return false // planAll reports the invalid spec
 	}
 	managed := managedfields.Recorded(c.live)
 	relevant := managed.Fields(record.Operator).Union(intents[c.ID].Fields())

@@ -42,6 +42,14 @@ type mutation struct {
 	exact string
 }
 
+// mutatedApply describes the changes of admission to the last apply of a child.
+type mutatedApply struct {
+	// fields has the mutation of each changed field. It is nil until that is known.
+	fields map[string]mutation
+	// spec is the short digest of the applied spec.
+	spec string
+}
+
 func (m mutation) isRemoval() bool { return strings.HasSuffix(m.printed, absent) }
 
 // mutationsOf returns the desired and the live value of each changed field.
@@ -66,10 +74,10 @@ var noMutations = map[string]mutation{}
 
 // rememberMutations records the fields that admission has changed in a child that is in sync.
 func (s *Set) rememberMutations(c *child) (err error) {
-	c.mem.mutations, err = mutationsOf(c.result.Intent, c.live, *c.result.Mutated)
-	c.mem.mutatedSpec = ""
-	if len(c.mem.mutations) > 0 {
-		c.mem.mutatedSpec = s.want.unscaled.short()
+	c.mem.mutated.fields, err = mutationsOf(c.result.Intent, c.live, *c.result.Mutated)
+	c.mem.mutated.spec = ""
+	if len(c.mem.mutated.fields) > 0 {
+		c.mem.mutated.spec = s.want.unscaled.short()
 	}
 	return err
 }
@@ -77,7 +85,7 @@ func (s *Set) rememberMutations(c *child) (err error) {
 // matchMutations compares the difference of a plan with the known mutations. It returns the fields of the pod template that keep their live
 // values, and whether the mutations are the whole difference. No field is kept if a new spec replaces the pods anyway.
 func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated bool, err error) {
-	isKnownUnmutated := c.mem.mutations != nil && len(c.mem.mutations) == 0
+	isKnownUnmutated := c.mem.mutated.fields != nil && len(c.mem.mutated.fields) == 0
 	if c.live == nil || isKnownUnmutated {
 		return nil, false, nil
 	}
@@ -85,7 +93,7 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 	if err != nil {
 		return nil, false, err
 	}
-	if c.mem.mutations == nil {
+	if c.mem.mutated.fields == nil {
 		s.recoverMutations(c, c.plan.Difference, current)
 	}
 	preserve, removed := c.mutatedPodFields(current)
@@ -97,10 +105,10 @@ func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated boo
 	if err != nil {
 		return nil, false, err
 	}
-	onlyMutated = len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutations, current)
+	onlyMutated = len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutated.fields, current)
 
 	// A new spec may change the pods, or only the order of a list.
-	isNewSpec := c.mem.mutatedSpec != s.want.unscaled.short()
+	isNewSpec := c.mem.mutated.spec != s.want.unscaled.short()
 	difference.Changed = difference.Changed.Difference(preserve).Difference(removed)
 	if isNewSpec && reach.ChangesPods(difference) {
 		return nil, false, nil
@@ -121,7 +129,7 @@ func (c *child) mutatedPodFields(current map[string]mutation) (unchanged, remove
 	owned := c.plan.Difference.Changed.Difference(c.plan.Difference.Missing)
 	for _, path := range managedfields.LeavesWithin(owned, templatePath) {
 		field := path.String()
-		if c.mem.mutations[field] == current[field] {
+		if c.mem.mutated.fields[field] == current[field] {
 			unchanged.Insert(path)
 		}
 		if current[field].isRemoval() {
@@ -199,11 +207,11 @@ func (s *Set) recoverMutations(c *child, difference ownership.Difference, curren
 	case recorded && digest != digestOfMutations(inPodTemplate(current)):
 		// The pod template differs in another way than the status has recorded, so the mutations stay unknown.
 	case synced.Status == metav1.ConditionTrue && difference.OfValuesAlone():
-		c.mem.mutations = reportedMutations(current, synced.Reason, recorded)
-		c.mem.mutatedSpec = s.want.unscaled.short()
+		c.mem.mutated.fields = reportedMutations(current, synced.Reason, recorded)
+		c.mem.mutated.spec = s.want.unscaled.short()
 	case recorded:
-		c.mem.mutations = inPodTemplate(current)
-		c.mem.mutatedSpec = spec
+		c.mem.mutated.fields = inPodTemplate(current)
+		c.mem.mutated.spec = spec
 	}
 }
 
@@ -224,16 +232,16 @@ func reportedMutations(differences map[string]mutation, reason string, hasDigest
 	return mutations
 }
 
-// MutationDigest returns the value of status.mutationDigest: the digests of the spec and of the mutations of its pod template.
-func (s *Set) MutationDigest() string {
+// mutationDigest returns the value of status.mutationDigest: the digests of the spec and of the mutations of its pod template.
+func (s *Set) mutationDigest() string {
 	c := s.byID(desired.DeploymentID)
-	switch podMutations := inPodTemplate(c.mem.mutations); {
+	switch podMutations := inPodTemplate(c.mem.mutated.fields); {
 	case c.result.Live == nil && !c.result.ReadFailed:
 		return ""
-	case c.mem.mutations == nil || c.result.ReadFailed:
+	case c.mem.mutated.fields == nil || c.result.ReadFailed:
 		return s.app.Status.MutationDigest
 	case len(podMutations) > 0:
-		return c.mem.mutatedSpec + "-" + digestOfMutations(podMutations)
+		return c.mem.mutated.spec + "-" + digestOfMutations(podMutations)
 	default:
 		return ""
 	}

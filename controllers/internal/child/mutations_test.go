@@ -25,8 +25,8 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 	for id, want := range map[desired.ID]map[string]mutation{desired.ServiceID: mutations, desired.DeploymentID: nil} {
 		set := new(Syncer).newSet(t.Context(), app, &Desired{}, &Memory{})
 		c := set.byID(id)
-		if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, want) {
-			t.Errorf("%s: %v, want %v", id, c.mem.mutations, want)
+		if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutated.fields, want) {
+			t.Errorf("%s: %v, want %v", id, c.mem.mutated.fields, want)
 		}
 	}
 }
@@ -44,8 +44,8 @@ func TestOnlyMutationsCoveredByDigestAreRecoveredAfterSpecEdit(t *testing.T) {
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
 	set := new(Syncer).newSet(t.Context(), app, &Desired{}, &Memory{})
 	c := set.byID(desired.DeploymentID)
-	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, podMutations) || c.mem.mutatedSpec != "1234" {
-		t.Errorf("recovered %v for spec %q", c.mem.mutations, c.mem.mutatedSpec)
+	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutated.fields, podMutations) || c.mem.mutated.spec != "1234" {
+		t.Errorf("recovered %v for spec %q", c.mem.mutated.fields, c.mem.mutated.spec)
 	}
 }
 

@@ -5,17 +5,17 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Plan computes the requests that each child needs, without sending any.
-func (s *Set) Plan() {
+// planAll computes the requests that each child needs, without sending any.
+func (s *Set) planAll() {
 	for _, c := range s.children {
 		if c.decided() {
 			continue
@@ -52,7 +52,7 @@ func (s *Set) plan(c *child) error {
 	}
 	switch {
 	case planned.Prune:
-		return nil // Apply deletes a child that has neither a plan nor an outcome
+		return nil // apply deletes a child that has neither a plan nor an outcome
 	case !c.Wanted(s.app): // it is already being deleted
 		c.result.Outcome, c.result.Live = outcome.Unwanted, nil
 		return nil
@@ -78,9 +78,7 @@ func (s *Set) plan(c *child) error {
 		}
 	case c.ID == desired.ServiceID && planned.Verdict.Decision == adoption.Adopt:
 		// Beside a foreign Deployment, the Service waits and reports no conflict.
-		c.result.Live = c.live
-		v, err := s.check(c)
-		c.result.Live = nil
+		v, err := s.checkAs(together.Child{Row: c.Child, Child: reach.Child{Live: c.live}})
 		if err != nil {
 			return err
 		}
@@ -109,29 +107,4 @@ func (s *Set) planFor(c *child, intent *ownership.Intent, live client.Object) (*
 		LegacyManagers: s.LegacyManagers, OneTimeManagers: s.OneTimeManagers,
 		RetiredScaler: slices.ContainsFunc(s.children, s.isRetiredScaler), Replicas: s.mem.replicas,
 	})
-}
-
-func (s *Set) policy() ssa.Policy {
-	if s.app.Spec.ConflictPolicy == v1alpha1.ConflictYield {
-		return ssa.Yield
-	}
-	return ssa.Abort
-}
-
-// conclude decides the outcome of a child from the result of its plan.
-func (s *Set) conclude(c *child, result ssa.Result) error {
-	s.observe(c, result.Object)
-	c.result.Conflicts = result.Conflicts
-	c.exact = result.Exact
-	switch {
-	case result.Action == ssa.Blocked && s.app.Spec.Paused:
-		c.result.Outcome = outcome.Paused
-	case result.Action == ssa.Blocked:
-		c.result.Outcome = outcome.Conflict
-	default:
-		c.result.Outcome = outcome.Action(result.Action)
-		c.result.Mutated = &result.Remaining
-		return s.rememberMutations(c)
-	}
-	return nil
 }

@@ -14,7 +14,8 @@ import (
 func (s *Set) prune(ctx context.Context, c *child) error {
 	switch {
 	case s.app.Spec.Paused:
-		return c.skip(outcome.Paused)
+		c.skip(outcome.Paused)
+		return nil
 	case c.Scaler != nil: // pin the autoscaler even if its deletion has to wait
 		if wait, err := s.retire(ctx, c); wait {
 			return err

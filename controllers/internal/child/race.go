@@ -11,24 +11,30 @@ import (
 // maxRaces bounds how often a request is repeated at once after it has lost a race to a status write.
 const maxRaces = 3
 
-// despiteStatusWrites calls write, which sends requests that carry the child's resourceVersion. During a rollout, the
-// controllers of the children keep writing their status, and each such write makes that optimistic lock fail. If
-// nothing but the status has changed, write is called again at once for the new version, without a further charge to
-// the write budget. Any other change, such as a deletion or a removed owner reference, is left to the next reconcile.
+// prepareRepeat reports whether a write that has ended with err is to be repeated at once, and then plans it again.
+//
+// Each write carries the child's resourceVersion. During a rollout, the controllers of the children keep writing their status,
+// and each such write makes that optimistic lock fail. If nothing but the status has changed, the write is repeated without a further
+// charge to the write budget. Any other change, such as a deletion or a removed owner reference, is left to the next reconcile.
+func (s *Set) prepareRepeat(ctx context.Context, c *child, err error) bool {
+	onlyStatusChanged := false
+	if apierrors.IsConflict(err) && c.repeats < maxRaces {
+		onlyStatusChanged = s.refresh(ctx, c)
+	}
+	if !onlyStatusChanged {
+		c.repeats = 0
+		return false
+	}
+	c.repeats++
+	return true
+}
+
+// despiteStatusWrites calls write, and calls it again as long as prepareRepeat allows.
 func (s *Set) despiteStatusWrites(ctx context.Context, c *child, write func() error) error {
 	err := write()
-	for range maxRaces {
-		if !apierrors.IsConflict(err) {
-			break
-		}
-		onlyStatusChanged := s.refresh(ctx, c)
-		if !onlyStatusChanged {
-			break
-		}
-		c.repeating = true
+	for s.prepareRepeat(ctx, c, err) {
 		err = write()
 	}
-	c.repeating = false
 	return err
 }
 

@@ -21,16 +21,14 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Read reads the live children, and returns the set that the other stages work on. The only error is a
-// *pace.ThrottledError, while an oversized child waits for its turn.
-func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) (*Set, error) {
-	set := s.newSet(ctx, app, want, mem)
-	for _, c := range set.children {
-		live, err := set.read(ctx, c)
+// readAll reads the live children. Its error is that of [Syncer.Sync].
+func (s *Set) readAll(ctx context.Context) error {
+	for _, c := range s.children {
+		live, err := s.read(ctx, c)
 		if errors.As(err, new(*pace.ThrottledError)) {
-			return nil, err
+			return err
 		}
-		if live != nil && c.Wanted(app) { // a deletion decodes no managedFields
+		if live != nil && c.Wanted(s.app) { // a deletion decodes no managedFields
 			err = managedfields.CheckSize(live)
 		}
 		if err != nil {
@@ -38,15 +36,15 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 			c.result.ReadFailed = true
 			continue
 		}
-		if live != nil && together.Ignores(app, c.Child, live) {
+		if live != nil && together.Ignores(s.app, c.Child, live) {
 			live = nil
 		}
-		set.observe(c, live)
+		s.observe(c, live)
 		if live != nil {
 			c.result.Found = live
 		}
 	}
-	return set, nil
+	return nil
 }
 
 // read returns the object with the child's name, or nil. If the Application cannot touch it, the result may be metadata only. It shares

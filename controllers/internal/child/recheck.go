@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
@@ -20,33 +19,34 @@ import (
 // recheckInterval is the time after which a mutation is checked again. Removing a webhook causes no event.
 const recheckInterval = time.Hour
 
-// applyIfUnmutated handles a child that differs only by known mutations. It applies only if a dry run shows that a field
-// outside the pod template would get the spec's value.
-func (s *Set) applyIfUnmutated(ctx context.Context, c *child, options ssa.Options) error {
+// recheckMutations is like checkPlan for a child that differs only by known mutations. It keeps the plan's steps only if a dry
+// run shows that a field outside the pod template would get the spec's value.
+func (s *Set) recheckMutations(ctx context.Context, c *child) (proceed bool, err error) {
 	if s.app.Spec.Paused {
-		return s.conclude(c, ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference})
+		unchanged := ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference}
+		return false, s.conclude(c, unchanged)
 	}
 	accepted := false
-	err := s.admit(pace.Deferrable, c)
+	err = s.admit(pace.Deferrable, c)
 	if err == nil {
-		accepted, err = s.acceptsSpec(ctx, c, options.Preserve)
+		accepted, err = s.acceptsSpec(ctx, c)
 	}
 	if err != nil && !errors.As(err, new(*pace.ThrottledError)) {
-		return err
+		return false, err
 	}
 	if !accepted {
 		c.plan.Steps, c.sent = nil, false
 	}
-	return s.execute(ctx, c, options)
+	return true, nil
 }
 
 // acceptsSpec sends a dry run, and reports whether admission now mutates fewer fields, and none to a new value, while the pod
 // template stays the same.
-func (s *Set) acceptsSpec(ctx context.Context, c *child, preserve *fieldpath.Set) (bool, error) {
+func (s *Set) acceptsSpec(ctx context.Context, c *child) (bool, error) {
 	if err := s.confirm(ctx, c); err != nil {
 		return false, err
 	}
-	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: preserve, DryRun: true})
+	result, err := s.Applier.Execute(ctx, c.plan, s.options(ctx, c, tryAdmission))
 	switch {
 	case apierrors.IsBadRequest(err), err != nil && outcome.Classify(err) == outcome.FailureForbidden:
 		return false, nil // a denial, or a webhook that does not support dry runs, leaves the child as it is
@@ -57,11 +57,11 @@ func (s *Set) acceptsSpec(ctx context.Context, c *child, preserve *fieldpath.Set
 	}
 	mutations, err := mutationsOf(c.plan.Target, result.Object, result.Remaining)
 	for field, values := range mutations {
-		if c.mem.mutations[field] != values {
+		if c.mem.mutated.fields[field] != values {
 			return false, err
 		}
 	}
-	return len(mutations) < len(c.mem.mutations), err
+	return len(mutations) < len(c.mem.mutated.fields), err
 }
 
 func replacesPods(live, applied client.Object) bool {

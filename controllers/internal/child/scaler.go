@@ -17,6 +17,13 @@ import (
 // lateScale is how long the autoscaler's controller may still write a count that it computed before the autoscaler was pinned.
 const lateScale = 2 * time.Second
 
+// pin is the last apply that set the minimum and maximum of a retired autoscaler to one count.
+type pin struct {
+	at time.Time
+	// replicas is that count, or 0 if the autoscaler may be pinned again. It keeps a pin that admission mutates from being repeated.
+	replicas int64
+}
+
 func (s *Set) isRetiredScaler(c *child) bool {
 	return c.Scaler != nil && c.result.Live != nil && !c.Wanted(s.app)
 }
@@ -48,27 +55,26 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	if err != nil {
 		return true, err
 	}
-	if len(plan.Steps) > 0 && c.mem.pinnedTo != replicas {
+	if len(plan.Steps) > 0 && c.mem.pin.replicas != replicas {
 		if err := s.admit(pace.Required, c); err != nil {
 			return true, err
 		}
-		result, err := s.Applier.Execute(ctx, plan, ssa.Options{})
+		result, err := s.Applier.Execute(ctx, plan, s.options(ctx, c, pinAutoscaler))
 		s.observe(c, result.Object)
 		if err != nil {
 			s.suspectIfUnanswered(c, err)
 			return true, err
 		}
-		c.mem.pinned = s.Clock.Now()
-		c.mem.pinnedTo = replicas
+		c.mem.pin = pin{at: s.Clock.Now(), replicas: replicas}
 	}
 
 	// Wait until its controller can no longer write an earlier count.
-	if until := c.mem.pinned.Add(lateScale); until.After(s.Clock.Now()) {
+	if until := c.mem.pin.at.Add(lateScale); until.After(s.Clock.Now()) {
 		c.result.Outcome = outcome.Terminating
 		c.result.Message = c.result.Describe() + " is about to be deleted"
 		c.recheckAt = until
 		return true, nil
 	}
-	c.mem.pinnedTo = 0
+	c.mem.pin.replicas = 0
 	return false, nil
 }

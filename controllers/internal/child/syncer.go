@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -67,8 +68,10 @@ type child struct {
 	result *outcome.Result
 	// sent is set once a write was admitted, and backedOff if a write was skipped because its retry is not due.
 	sent, backedOff bool
-	// repeating is set while a write is repeated after it has lost a race to a status write.
-	repeating bool
+	// repeats counts how often the current write has been repeated after it lost a race to a status write.
+	repeats int
+	// preserve are the fields that the plan sends with their live values, because admission has chosen those. It may be nil.
+	preserve *fieldpath.Set
 	// final is the desired state after the rollout, for a Service that has an interim state.
 	final *ownership.Intent
 	// passed is set once a dry run of the plan has succeeded.
@@ -120,17 +123,12 @@ type childMemory struct {
 	exists bool
 	// suspect is set while the cache has a version that may be stale. It outlasts retry, which a reconcile without an error resets.
 	suspect suspectVersion
-	// mutations are the fields that admission changed in the last apply, with the desired and the live value. They are nil until that is
-	// known. mutatedSpec is the short digest of the spec of that apply.
-	mutations   map[string]mutation
-	mutatedSpec string
+	mutated mutatedApply
 	// baseline is nil unless the child was in sync with the current spec. Then it lists the yielded and mutated fields.
 	baseline []string
 	// final is child.final from the last reconcile in which the child was in sync.
 	final *ownership.Intent
-	// pinned is when a retired autoscaler was pinned, and pinnedTo its count.
-	pinned   time.Time
-	pinnedTo int64
+	pin   pin
 	// withoutOneTimeClaim is the last claimsDigest for which there was nothing to absorb.
 	withoutOneTimeClaim Digest
 	// reorders counts how often the order of a list was restored for the current spec.
@@ -159,7 +157,8 @@ func (m *Memory) setSpec(want *Desired) {
 		if c == nil {
 			continue
 		}
-		c.baseline, c.pinnedTo = nil, 0
+		c.baseline = nil
+		c.pin.replicas = 0
 		c.retry.ForgetError()
 		if m.unscaled != want.unscaled {
 			c.retry, c.reorders = pace.Retry{}, 0

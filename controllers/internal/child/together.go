@@ -22,12 +22,18 @@ type verdict struct {
 }
 
 // check returns the verdict for a child, given the results so far.
-func (s *Set) check(c *child) (verdict, error) {
+func (s *Set) check(c *child) (verdict, error) { return s.checkAs(s.snapshot(c)) }
+
+// checkAs is like check, but the caller describes the checked child.
+func (s *Set) checkAs(checked together.Child) (verdict, error) {
 	children := make([]together.Child, len(s.children))
 	for i, other := range s.children {
-		children[i] = s.snapshot(other)
+		children[i] = checked
+		if other.Child != checked.Row {
+			children[i] = s.snapshot(other)
+		}
 	}
-	wait, toDryRun, err := together.Check(s.app, c.ID, children)
+	wait, toDryRun, err := together.Check(s.app, checked.Row.ID, children)
 	v := verdict{wait: wait}
 	for _, id := range toDryRun {
 		if later := s.byID(id); !later.passed {
@@ -101,7 +107,7 @@ func (c *child) setWaiting(reason string) {
 func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
 	var result ssa.Result
 	err := s.despiteStatusWrites(ctx, c, func() (err error) {
-		result, err = s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true})
+		result, err = s.Applier.Execute(ctx, c.plan, s.options(ctx, c, trySpec))
 		return err
 	})
 	switch {
