@@ -32,7 +32,9 @@ func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error)
 		o.Scheme = mgr.GetScheme()
 		o.HTTPClient = mgr.GetHTTPClient()
 		o.Logger = mgr.GetLogger()
-		o.Cache = cache.Options{Mapper: mgr.GetRESTMapper(), ByObject: byObject, DefaultNamespaces: NamespaceCaches(namespaces)}
+		o.Cache = cache.Options{
+			Mapper: mgr.GetRESTMapper(), ByObject: byObject, DefaultNamespaces: NamespaceCaches(namespaces), NewInformer: NewInformer,
+		}
 	})
 	if err != nil {
 		return nil, fmt.Errorf("creating the cache of foreign objects: %w", err)

@@ -201,7 +201,7 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 	start := func(object client.Object, by cache.ByObject) (cache.Cache, error) {
 		c, err := cache.New(o.mgr.GetConfig(), cache.Options{
 			Scheme: o.mgr.GetScheme(), Mapper: o.mgr.GetRESTMapper(), HTTPClient: o.mgr.GetHTTPClient(), DefaultNamespaces: NamespaceCaches(o.namespaces),
-			DefaultLabelSelector: by.Label, DefaultTransform: by.Transform, DefaultWatchErrorHandler: onError,
+			DefaultLabelSelector: by.Label, DefaultTransform: by.Transform, DefaultWatchErrorHandler: onError, NewInformer: NewInformer,
 		})
 		if err == nil {
 			_, err = c.GetInformer(ctx, object, cache.BlockUntilSynced(false))

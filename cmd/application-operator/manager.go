@@ -100,6 +100,7 @@ func newManager(config *rest.Config, logger logr.Logger, o *options) (ctrl.Manag
 		Cache: cache.Options{
 			ByObject:          cacheByObject(o),
 			DefaultTransform:  controllers.StubOversized,
+			NewInformer:       controllers.NewInformer,
 			DefaultNamespaces: controllers.NamespaceCaches(o.controller.Namespaces),
 		},
 		Client:                        controllers.ClientOptions(),

@@ -17,12 +17,12 @@ import (
 )
 
 var _ = Describe("After etcd is restored from an older backup, the operator", func() {
-	It("brings all children in line with the restored Applications, without a restart", func(ctx SpecContext) {
+	DescribeTable("brings all children in line with the restored Applications, without a restart,", func(ctx SpecContext, isStreamed bool) {
 		// As with a real load balancer or the API server's Service, no request gets through before the API server is ready.
 		balancer := &balancer{address: must(env.ReserveAddress())}
 		balancer.open()
 		Expect(env.StopOperator()).To(Succeed())
-		Expect(env.StartOperatorThrough(ctx, "http://"+balancer.address, operatorFlags...)).To(Succeed())
+		startListing(ctx, "http://"+balancer.address, isStreamed)
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(env.StopOperator()).To(Succeed())
 			Expect(balancer.server.Close()).To(Succeed())
@@ -69,7 +69,7 @@ var _ = Describe("After etcd is restored from an older backup, the operator", fu
 		applyAll(ctx, names, "{image: 'registry.example/web:4', port: 9090, expose: ClusterIP}")
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		Expect(must(takeSnapshot(ctx)).deployments).To(And(HaveLen(len(names)), Not(HaveKey(created))))
-	})
+	}, kindsOfList)
 })
 
 // balancer imitates a load balancer. It passes requests to the proxy after open, and refuses connections once its
