@@ -28,7 +28,7 @@ func (c *comparison) register(flags *flag.FlagSet) {
 	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, typical, shards: number of times that each side is measured.")
 	flags.BoolVar(&c.options.Full, "full", false, "compare, shards: measure on the full control plane, where Deployments roll out.")
 	flags.StringVar(&c.sides, "sides", strings.Join(compare.Sides(), ","), "compare: programs to measure.")
-	flags.StringVar(&c.options.Baseline, "baseline", "", "compare, typical, resync: binary of another build of the operator, to measure as one more side.")
+	flags.StringVar(&c.options.Baseline, "baseline", "", "compare, typical, memory, resync: binary of another build of the operator, to measure as one more side.")
 	flags.StringVar(&c.operatorFlags, "operator-flags", "--max-concurrent-reconciles=8", "compare, typical, shards: flags of the operator, separated by spaces.")
 	flags.StringVar(&c.output, "json", "", "compare, typical, shards: file for the results of each round, as JSON Lines.")
 	flags.StringVar(&c.options.Profiles, "profile", "", "compare, typical: folder for CPU profiles of the operator, one for each phase.")

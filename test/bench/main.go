@@ -40,7 +40,9 @@ func run(ctx context.Context, args []string) error {
 		{"compare", c.run},
 		{"typical", c.runTypical},
 		{"shards", c.runShards},
-		{"memory", func(ctx context.Context) error { return measureMemory(ctx, cmp.Or(c.sizes, "1000,2000,3000")) }},
+		{"memory", func(ctx context.Context) error {
+			return measureMemory(ctx, cmp.Or(c.sizes, "1000,2000,3000"), c.options.Baseline)
+		}},
 		{"bystander", measureBystander},
 		{"resync", func(ctx context.Context) error { return measureResync(ctx, c.options.Baseline) }},
 		{"load", func(ctx context.Context) error { return measureLoad(ctx, cmp.Or(c.sizes, "200")) }},

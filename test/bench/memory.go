@@ -115,10 +115,10 @@ func fakeManagedFields(version schema.GroupVersion, part string, size int) []met
 }
 
 // measureMemory measures the populations that nameFilter selects. sizes lists the numbers of typical Applications.
-func measureMemory(ctx context.Context, sizes string) error {
+func measureMemory(ctx context.Context, sizes, baseline string) error {
 	capacityName := "typical"
 	if strings.Contains(capacityName, nameFilter) {
-		if err := measureCapacity(ctx, sizes); err != nil {
+		if err := measureCapacity(ctx, sizes, baseline); err != nil {
 			return err
 		}
 		fmt.Println()
