@@ -9,4 +9,5 @@ spec:
     whenUnsatisfiable: ScheduleAnyway
     maxSkew: 1
     labelSelector: {matchLabels: {app: spread}}
+    matchLabelKeys: [pod-template-hash]
   strategy: {type: Recreate}

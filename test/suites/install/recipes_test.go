@@ -53,8 +53,31 @@ var _ = Describe("The manual's recipes", Label(onSite), func() {
 			By("checking the recipe " + strconv.Quote(title) + " among all others")
 			check(ctx, together.withPods(ctx))
 		}
+		expectSpreadAfterReleases(ctx, results["Scheduling"])
 	})
 })
+
+// expectSpreadAfterReleases checks that three replicas use three nodes after each release, and after a rollback.
+func expectSpreadAfterReleases(ctx context.Context, r recipeResult) {
+	GinkgoHelper()
+	Expect(r.run(ctx, "kubectl label nodes node-3 pool=web")).To(Succeed())
+	for _, tag := range []string{"1.29", "1.30", "1.31", "1.30"} {
+		By("releasing three spread replicas with the tag " + tag)
+		Expect(r.run(ctx, "sed 's/replicas: 2/replicas: 3/; s/:1.29/:"+tag+"/' app.yaml | kubectl apply -f -")).To(Succeed())
+		pods := &corev1.PodList{}
+		isReleased := And(HaveField("Spec.Containers", HaveEach(HaveField("Image", HaveSuffix(tag)))), HaveField("Status.Phase", corev1.PodRunning))
+		Eventually(ctx, func(ctx context.Context) ([]corev1.Pod, error) {
+			err := r.Client.List(ctx, pods, client.InNamespace(r.namespace))
+			return pods.Items, err
+		}).Should(And(HaveLen(3), HaveEach(isReleased)))
+
+		var nodes []string
+		for _, pod := range pods.Items {
+			nodes = append(nodes, pod.Spec.NodeName)
+		}
+		Expect(nodes).To(ConsistOf("node-1", "node-2", "node-3"))
+	}
+}
 
 // recipeChecks has the expected effect of each recipe, by its title.
 var recipeChecks = map[string]func(context.Context, recipeResult){
@@ -64,6 +87,7 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 		Expect(main.Lifecycle.PreStop.Sleep.Seconds).To(And(BeNumerically(">", 0), BeNumerically("<", *r.pod.TerminationGracePeriodSeconds)))
 		r.get(ctx, "web", deployment)
 		Expect(deployment.Spec.MinReadySeconds).To(BeEquivalentTo(5))
+		Expect(deployment.Spec.Strategy.RollingUpdate.MaxUnavailable.String()).To(Equal("0"), "the default removes one of four old pods at once")
 	},
 	"Failing fast": func(ctx context.Context, r recipeResult) {
 		deployment := &appsv1.Deployment{}
@@ -103,6 +127,7 @@ var recipeChecks = map[string]func(context.Context, recipeResult){
 	},
 	"A sidecar": func(_ context.Context, r recipeResult) {
 		Expect(r.pod.InitContainers).To(ConsistOf(HaveField("RestartPolicy", HaveValue(Equal(corev1.ContainerRestartPolicyAlways)))))
+		Expect(r.pod.InitContainers[0].Resources.Requests).To(HaveKey(corev1.ResourceCPU), "an autoscaler needs it")
 	},
 	"Scheduling": func(_ context.Context, r recipeResult) {
 		Expect(r.pods).To(ConsistOf(HaveField("Spec.NodeName", "node-1"), HaveField("Spec.NodeName", "node-2")))
