@@ -59,3 +59,18 @@ jobs:
         check-latest: true
         cache-dependency-path: "**/go.sum"
     - run: make demo test
+  macos:
+    name: make demo and make test on macOS
+    runs-on: macos-latest
+    timeout-minutes: 120
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - uses: actions/setup-go@v6
+      with:
+        go-version: 1.26.x
+        check-latest: true
+        cache-dependency-path: "**/go.sum"
+    - run: make demo
+    - run: make test

@@ -125,8 +125,9 @@ func example(words string) string {
 // returns the file's directory.
 func kustomization(content string) string {
 	GinkgoHelper()
-	folder := GinkgoT().TempDir()
-	// kustomize accepts only relative paths.
+	// kustomize accepts only relative paths, and resolves symbolic links before it follows them.
+	folder, err := filepath.EvalSymlinks(GinkgoT().TempDir())
+	Expect(err).NotTo(HaveOccurred())
 	target, err := filepath.Abs(deploy)
 	Expect(err).NotTo(HaveOccurred())
 	relative, err := filepath.Rel(folder, target)

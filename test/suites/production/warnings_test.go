@@ -236,9 +236,8 @@ func registerWebhook(ctx context.Context, namespace, address string, authority [
 // installGuard installs a variant of the guard until the end of the spec, and waits until the API server enforces it.
 func installGuard(ctx context.Context, component, namespace string) {
 	GinkgoHelper()
-	folder, err := os.MkdirTemp("", "guard")
+	folder, err := filepath.EvalSymlinks(GinkgoT().TempDir()) // kustomize follows the relative path from the real directory
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(os.RemoveAll, folder)
 	target, err := filepath.Abs("../../../deploy/components/" + component)
 	Expect(err).NotTo(HaveOccurred())
 	relative, err := filepath.Rel(folder, target)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
@@ -45,6 +46,9 @@ func TestTerminalHasColoursUnlessTheEnvironmentForbidsThem(t *testing.T) {
 		t.Skipf("cannot open a pseudo-terminal: %v", err)
 	}
 	defer terminal.Close()
+	if !term.IsTerminal(int(terminal.Fd())) {
+		t.Skip("as on macOS, the pseudo-terminal is no terminal until its other end is open")
+	}
 	t.Setenv("COLUMNS", "")
 	f := NewFactory(genericiooptions.IOStreams{In: terminal, Out: terminal, ErrOut: terminal})
 	for _, test := range []struct {

@@ -19,7 +19,12 @@ func (r *release) manifests(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(overlay)
-	// kustomize accepts only relative paths.
+
+	// kustomize accepts only relative paths, and resolves symbolic links before it follows them.
+	overlay, err = filepath.EvalSymlinks(overlay)
+	if err != nil {
+		return nil, err
+	}
 	deploy, err := filepath.Abs(r.deploy)
 	if err != nil {
 		return nil, err

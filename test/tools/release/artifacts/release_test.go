@@ -42,6 +42,20 @@ func newRelease(t *testing.T) *release {
 	}
 }
 
+func TestOverlayFindsTheManifestsFromALinkedTemporaryDirectory(t *testing.T) {
+	r := newRelease(t)
+	const script = `#!/bin/sh
+cd -P "$2" && cat "$(head -n 1 kustomization.yaml | cut -d '"' -f 2)/kustomization.yaml"`
+	target, link := filepath.Join(t.TempDir(), "private", "var"), filepath.Join(t.TempDir(), "var")
+	if err := errors.Join(os.WriteFile(r.kustomize, []byte(script), 0o755), os.MkdirAll(target, 0o700), os.Symlink(target, link)); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("TMPDIR", link)
+	if _, err := r.manifests(t.Context()); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestReleaseWritesAllArtifactsAndTheirChecksums(t *testing.T) {
 	r := newRelease(t)
 	if err := r.make(t.Context(), io.Discard); err != nil {
