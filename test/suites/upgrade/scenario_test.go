@@ -38,6 +38,8 @@ type scenario struct {
 	// ClaimsMore is set if the current operator owns a field that the first release omitted. The upgrade then causes an
 	// apply that changes no value.
 	ClaimsMore bool `json:"claimsMore,omitempty"`
+	// Rejected is set if only a rejected apply reveals the conflict, so that each new operator process sends one.
+	Rejected bool `json:"rejected,omitempty"`
 	// Warning is a substring of the Synced message after the upgrade.
 	Warning string `json:"warning,omitempty"`
 	// NotReady is the expected reason of the Ready condition, for an Application that is documented to stop being

@@ -116,6 +116,9 @@ func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey
 		}
 
 		writes := func(resource string, filters ...cluster.Filter) cluster.Events {
+			if s.Rejected {
+				filters = append(filters, cluster.Except(cluster.WithCode(http.StatusUnprocessableEntity)))
+			}
 			events, err := env.OperatorWrites(begin,
 				append(filters, cluster.InNamespace(key.Namespace), cluster.Named(key.Name), cluster.OnResource(resource))...)
 			Expect(err).NotTo(HaveOccurred())

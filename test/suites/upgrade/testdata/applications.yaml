@@ -198,6 +198,7 @@ blocked-by-default:
   - patch appl/blocked-by-default --type=merge --patch={"spec":{"volumes":[{"name":"model","image":{"reference":"m:1"}}]}}
   - wait appl/blocked-by-default --for=condition=Ready --timeout=3m
   - patch appl/blocked-by-default --type=merge --patch={"spec":{"volumes":null}}
+  rejected: true
   notReady: FieldConflict
   remedy:
   - patch deployment/blocked-by-default --patch={"spec":{"template":{"spec":{"volumes":null}}}}
