@@ -170,7 +170,16 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		scale(ctx, "kubectl", 4)
 		applyDeployment(ctx, "gitops", "spec: {template: {spec: {containers: [{name: app, args: [one]}]}}}")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(2)))
-		Expect(managedFieldsPatches("deployments", begin)).To(BeEmpty())
+
+		// The spec omits the probe, so only the claims on its defaults have ended.
+		var claims string
+		for _, entry := range mustGet(ctx, deployment).ManagedFields {
+			if entry.Manager == "kubectl-set" {
+				claims = string(entry.FieldsV1.GetRawBytes())
+			}
+		}
+		Expect(claims).To(And(ContainSubstring(`"f:image"`), ContainSubstring(`"f:value"`), ContainSubstring(`"f:port"`)))
+		Expect(claims).NotTo(ContainSubstring(`"f:timeoutSeconds"`))
 
 		given(ctx, `{image: a:2, replicas: 4, args: [one], env: [{name: FIX, value: "1"}], livenessProbe: {httpGet: {port: 80}}}`)
 		Expect(mustGet(ctx, deployment).ManagedFields).To(ConsistOf(HaveField("Manager", v1alpha1.FieldManager), HaveField("Manager", "gitops")))
