@@ -59,6 +59,25 @@ jobs:
         check-latest: true
         cache-dependency-path: "**/go.sum"
     - run: make demo test
+  plain-go-test:
+    name: go test ./... on the downloaded Kubernetes
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - uses: actions/setup-go@v6
+      with:
+        go-version: 1.26.x
+        check-latest: true
+        cache-dependency-path: "**/go.sum"
+    - uses: mamba-org/setup-micromamba@v3
+      with:
+        init-shell: none
+    - run: make test
+    - run: test ! -e bin/controlplane # after a failed download, make builds Kubernetes from source
+    - run: go test ./...
   macos:
     name: make demo and make test on macOS
     runs-on: macos-latest

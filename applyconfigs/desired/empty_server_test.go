@@ -140,6 +140,9 @@ func checkEmptyValue(t *testing.T, objects dynamic.ResourceInterface, kind, mani
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
 		return false
 	}
+	if err != nil && strings.Contains(err.Error(), "field not declared in schema") {
+		return false // the API server is older than the field
+	}
 	if err != nil {
 		t.Errorf("%s: %v", manifest, err)
 		return false
