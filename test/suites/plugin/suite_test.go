@@ -62,10 +62,14 @@ func startEnvironment(ctx context.Context, controllers bool) {
 	GinkgoHelper()
 	var err error
 	env, err = harness.Start(ctx, harness.Options{
-		Controllers:   controllers,
-		Shipped:       true,
-		APIServerArgs: []string{suite.EnforceOwnerReferences, "--feature-gates=ImageVolume=true"}, // the gate is off in 1.34
-		Output:        GinkgoWriter,
+		Controllers: controllers,
+		Shipped:     true,
+		APIServerArgs: []string{
+			suite.EnforceOwnerReferences,
+			"--service-cluster-ip-range=10.96.0.0/16,fd00:10:96::/112", // allows dual-stack Services
+			"--feature-gates=ImageVolume=true",                         // the gate is off in 1.34
+		},
+		Output: GinkgoWriter,
 	})
 	Expect(err).NotTo(HaveOccurred())
 	hasControllers = controllers

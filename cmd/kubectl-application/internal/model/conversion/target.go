@@ -175,7 +175,7 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 		return // a manifest from a file has no allocated values
 	}
 	isOwned := c.isOwned(object)
-	for _, field := range []string{"clusterIP", "clusterIPs", "healthCheckNodePort"} {
+	for _, field := range []string{"clusterIP", "clusterIPs", "ipFamilies", "healthCheckNodePort"} {
 		if spec[field] != corev1.ClusterIPNone && !isOwned(field) {
 			delete(spec, field)
 		}
