@@ -325,13 +325,6 @@ var _ = Describe("The import command", func() {
 		Expect(theDeployment(ctx).Labels).To(HaveKeyWithValue("owner", "payments"))
 	})
 
-	It("leaves the replica count to any controller that scales the Deployment", func(ctx SpecContext) {
-		createDeployment(ctx, "web")
-		scale(ctx, "keda", 4)
-		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).NotTo(ContainSubstring("replicas:"))
-		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
-	})
-
 	DescribeTable("lets the next apply of the printed file remove a field", func(ctx SpecContext, modes ...string) {
 		createDeployment(ctx, "web")
 		mustKubectl(ctx, "set", "env", "deployment/web", "OLD=1")

@@ -42,8 +42,12 @@ var _ = Describe("The preview of an adoption", func() {
 		})
 		Eventually(preview).WithArguments("--as=developer").Should(isSilent)
 
+		By("letting Goldilocks manage the autoscaler, whose targetRef it rewrites")
+		mustKubectl(ctx, "label", "verticalpodautoscaler/for-web", "source=goldilocks")
+		Expect(preview()).To(And(MatchRegexp("Goldilocks.* for-web.* get and list on Applications"), Not(ContainSubstring("targetRef"))))
+
 		By("leaving the replica count to a HorizontalPodAutoscaler")
 		mustKubectl(ctx, "apply", "--filename="+writeFile(hpa))
-		Expect(preview()).To(MatchRegexp("VerticalPodAutoscaler for-web .*no target works"))
+		Expect(preview()).To(And(MatchRegexp("VerticalPodAutoscaler for-web .*no target works"), Not(ContainSubstring("get and list"))))
 	})
 })

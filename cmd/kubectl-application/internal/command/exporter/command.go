@@ -54,7 +54,10 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	autoscalers := f.Autoscalers(ctx, c)
 	p, controlled := &manifestview.Printer{Out: f.Out}, s.Controlled()
 	for _, child := range controlled {
-		child, _ := conversion.WithoutScale(child.Live, autoscalers)
+		child := child.Live
+		if conversion.Scaler(child, autoscalers) != "" {
+			child = conversion.WithoutReplicas(child)
+		}
 		if err := p.Manifest(conversion.Plain(s.App, withoutDefaults(ctx, f, create, child)), conversion.SelectorNote(child)); err != nil {
 			return err
 		}

@@ -30,3 +30,8 @@ func Read(ctx context.Context, c *kube.Client, application *unstructured.Unstruc
 	}
 	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: string(object)}, object.Name(app))
 }
+
+// SameNamespace reports whether two objects may be in the same namespace. A manifest without a namespace matches any.
+func SameNamespace(a, b *unstructured.Unstructured) bool {
+	return a.GetNamespace() == b.GetNamespace() || a.GetNamespace() == "" || b.GetNamespace() == ""
+}

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -124,7 +124,7 @@ func (t *Transfer) Fields() []string { return t.paths(func(fieldpath.Path) bool 
 // MatchesManifest reports whether a manifest, which may omit its namespace, describes the object of the transfer.
 func (t *Transfer) MatchesManifest(manifest *unstructured.Unstructured) bool {
 	return manifest.GroupVersionKind().GroupKind() == t.Live.GroupVersionKind().GroupKind() && manifest.GetName() == t.Live.GetName() &&
-		conversion.SameNamespace(manifest, t.Live)
+		appobject.SameNamespace(manifest, t.Live)
 }
 
 // NextApply lists the transferred fields whose values the recipient's next apply changes.

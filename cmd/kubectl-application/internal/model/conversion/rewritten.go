@@ -19,6 +19,7 @@ import (
 var (
 	labelsOfObject      = fieldpath.MakePathOrDie("metadata", "labels")
 	loadBalancerIP      = fieldpath.MakePathOrDie("spec", "loadBalancerIP")
+	replicaCount        = fieldpath.MakePathOrDie("spec", "replicas")
 	annotationsOfObject = fieldpath.MakePathOrDie("metadata", "annotations")
 	annotationsOfPods   = fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations")
 
@@ -82,16 +83,24 @@ func rewriter(managed managedfields.Entries, field fieldpath.Path) string {
 	return words.Managers(managers)
 }
 
-// isAuthor reports whether a manager owns fields of the object's spec other than pod annotations and an allocated
-// address, or is known to write on behalf of users.
+// isAuthor reports whether a manager is known to write on behalf of users, or owns a field of the object's spec that
+// controllers do not write.
 func isAuthor(managed managedfields.Entries, name string) bool {
-	return (managedfields.Manager{Name: name}).ActsForPeople() ||
-		slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
-			return entry.Name == name && slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, fieldpath.MakePathOrDie("spec")),
-				func(path fieldpath.Path) bool {
-					return !managedfields.IsWithin(path, annotationsOfPods) && !path.Equals(loadBalancerIP)
-				})
-		})
+	if (managedfields.Manager{Name: name}).ActsForPeople() {
+		return true
+	}
+	if tools.AppliesLiveObject(name) {
+		return false
+	}
+	return slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
+		return entry.Name == name && slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, fieldpath.MakePathOrDie("spec")), isAuthored)
+	})
+}
+
+// isAuthored reports whether a field of a spec is none of those that controllers write: pod annotations, an allocated address
+// and the replica count.
+func isAuthored(path fieldpath.Path) bool {
+	return !managedfields.IsWithin(path, annotationsOfPods) && !path.Equals(loadBalancerIP) && !path.Equals(replicaCount)
 }
 
 // omitReloaderVariables removes the environment variables that Reloader keeps writing from a container.

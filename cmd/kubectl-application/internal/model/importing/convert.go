@@ -51,8 +51,8 @@ func (s *Source) convert(ctx context.Context, create defaults.Create, schema *cr
 	if form == conversion.LongForm {
 		result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})
 	}
-	if s.isScaled && result.App.Spec.Autoscaling == nil {
-		result.Notes = append(result.Notes, conversion.Note{Text: "The spec has no replicas, because an autoscaler controls the replica count."})
+	if s.scaler != "" && result.App.Spec.Autoscaling == nil {
+		result.Notes = append(result.Notes, conversion.Note{Text: "The spec has no replicas, because " + s.scaler + " manages the replica count."})
 	}
 	for _, other := range s.others {
 		text := fmt.Sprintf("Service %s selects the same pods but is not part of the Application. Keep it and its manifest.", other.GetName())

@@ -6,7 +6,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
 // Manifests holds the objects read from files, grouped by their role in an import.
@@ -41,7 +40,7 @@ func (m *Manifests) Sources(inCluster Autoscalers) []*Source {
 		s := newSource(deployment, m.services)
 		s.optional = m.optional
 		s.findRenamedService(func() []*unstructured.Unstructured { return m.deployments })
-		s.deployment, s.isScaled = conversion.WithoutScale(deployment, slices.Concat(m.autoscalers, inCluster(deployment)))
+		s.findScaler(deployment, slices.Concat(m.autoscalers, inCluster(deployment)))
 		sources = append(sources, s)
 	}
 	return sources

@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 )
@@ -45,7 +46,7 @@ func (s *Source) tryImport(app *v1alpha1.Application, object *unstructured.Unstr
 	row, deployment := desired.RowOf(object.GetKind()), &appsv1.Deployment{}
 	live := row.Kind.New()
 	deployment.Spec.Template.Labels = labelsAt(s.deployment, "spec", "template", "metadata", "labels")
-	if !conversion.SameNamespace(object, s.deployment) || runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, live) != nil {
+	if !appobject.SameNamespace(object, s.deployment) || runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, live) != nil {
 		return false, ""
 	}
 	return row.Import(app, deployment, live)

@@ -82,7 +82,9 @@ type Plan struct {
 	// NewLabels are the keys of the labels that the operator adds to the children.
 	NewLabels []string
 
-	details strings.Builder
+	// replicas is the replica count in the Application's spec.
+	replicas *int32
+	details  strings.Builder
 }
 
 // Details returns the results of the dry runs, as lines that are safe to print.
@@ -100,6 +102,11 @@ func (pl *Planner) Plan(ctx context.Context, s *Source) *Plan {
 func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 	if pl.Client != nil {
 		p.Client = pl.Client.InNamespaceOf(p.deployment)
+		if pl.FromFiles {
+			if err := p.readCurrent(ctx, p.Client); err != nil {
+				return err
+			}
+		}
 		if pl.Adopt || pl.All {
 			if err := pl.resume(ctx, p); err != nil {
 				return err
@@ -117,7 +124,11 @@ func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 			return err
 		}
 	}
-	pl.warnOfVerticalAutoscalers(ctx, p)
+	if !p.Complete {
+		if err := pl.checkOtherTools(ctx, p); err != nil {
+			return err
+		}
+	}
 	if pl.Adopt || pl.All {
 		return p.Refusal
 	}
@@ -133,6 +144,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 	if !pl.Adopt {
 		result.Notes = append(result.Notes, p.trackerNotes()...)
 	}
+	p.replicas = result.App.Spec.Replicas
 	pl.addAdvice(p, result)
 	p.Document, err = pl.document(result)
 	if err != nil || p.Client == nil {
@@ -193,6 +205,7 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		return fmt.Errorf("the Application %s is being deleted: repeat the command once it is gone", p.Name)
 	}
 	p.Application = application
+	p.replicas = deployment.App.Spec.Replicas
 	started := slices.ContainsFunc(all, hasConsent)
 	if pl.Adopt || started {
 		if err := pl.describeStored(ctx, p, deployment.App); err != nil {

@@ -1,12 +1,14 @@
 package importing
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -33,8 +35,10 @@ type Source struct {
 	included  []*unstructured.Unstructured
 	excluded  *unstructured.Unstructured
 	obstacles map[*unstructured.Unstructured]string
-	// isScaled is set if an autoscaler controls the replica count.
-	isScaled bool
+	// current is the Deployment in the cluster. It is the manifest if the cluster lacks the Deployment, or was not read.
+	current *unstructured.Unstructured
+	// scaler names the controller that manages the replica count. It is empty if users do.
+	scaler string
 	// Warning explains why the Application may contain server defaults.
 	Warning string
 	// Err is the reason why the import failed. It does not stop the import of other Deployments.
@@ -63,10 +67,32 @@ func FromCluster(ctx context.Context, c *kube.Client, args []string, autoscalers
 		if s.Err == nil {
 			s.optional = optional
 			s.findRenamedService(deployments)
-			s.deployment, s.isScaled = conversion.WithoutScale(s.deployment, autoscalers(s.deployment))
+			s.findScaler(s.deployment, autoscalers(s.deployment))
 		}
 	}
 	return sources, warnings, nil
+}
+
+// findScaler leaves the replica count out of the import if a controller manages it in the current Deployment.
+func (s *Source) findScaler(current *unstructured.Unstructured, autoscalers []*unstructured.Unstructured) {
+	s.current = current
+	s.scaler = cmp.Or(s.scaler, conversion.Scaler(current, autoscalers))
+	if s.scaler != "" {
+		s.deployment = conversion.WithoutReplicas(s.deployment)
+	}
+}
+
+// readCurrent reads the live Deployment of a manifest, because only that object shows the tools that write to it.
+func (s *Source) readCurrent(ctx context.Context, c *kube.Client) error {
+	live, err := readDeployment(ctx, c, s.Name)
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	s.findScaler(live, nil)
+	return nil
 }
 
 func readSources(ctx context.Context, c *kube.Client, args []string) ([]*Source, error) {
@@ -127,7 +153,7 @@ func newSource(deployment *unstructured.Unstructured, services []*unstructured.U
 	for _, service := range services {
 		selector := labelsAt(service, "spec", "selector")
 		switch {
-		case !conversion.SameNamespace(service, deployment):
+		case !appobject.SameNamespace(service, deployment):
 		case len(selector) == 0 || !labels.SelectorFromSet(selector).Matches(pods):
 		case service.GetName() == deployment.GetName():
 			s.service = service

@@ -14,8 +14,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // Restored is the plan by which an existing Application adopts children that were restored from a backup.
@@ -58,6 +60,11 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed b
 func (r *Restored) add(child *children.Child) error {
 	if verdict := child.Verdict(WithConsent(child.Live, child.App)); !verdict.MayTouch() {
 		return fmt.Errorf("%s %s", child.Reference(), printable.Text(verdict.Reason))
+	}
+	for _, effect := range (&tools.Adoption{Deployment: child.Live}).Effects() {
+		if effect.StopsAdoption && child.Object == appobject.Deployment {
+			return errors.New(effect.Text)
+		}
 	}
 	difference, err := child.Intent.Compare(child.Live)
 	if err != nil {

@@ -1,5 +1,5 @@
 // Package tools describes the deployment tools, Helm, Argo CD, Flux and kubectl: how each tracks objects, and how it
-// applies them.
+// applies them. It also lists the other tools that an adoption affects.
 package tools
 
 import (

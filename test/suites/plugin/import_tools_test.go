@@ -1,0 +1,311 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+)
+
+const threeReplicas = `---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3, selector: {matchLabels: {app: web}},
+ template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: 'registry.example/web:1'}]}}}}`
+
+// toolWrite replays one write of a tool or a person to the Deployment.
+type toolWrite func(ctx context.Context)
+
+// The writes of py-kube-downscaler 26.4.0, GoKubeDownscaler 1.3.4, kube-green 0.7.1, Flagger 1.44.0 and Argo Rollouts 1.9.1.
+var (
+	pyDownscalerSleeps = merges("new-pykube", "{metadata: {annotations: {downscaler/original-replicas: '3'}}, spec: {replicas: 0}}")
+	pyDownscalerWakes  = merges("new-pykube", "{metadata: {annotations: {downscaler/original-replicas: null}}, spec: {replicas: 3}}")
+	goDownscalerSleeps = puts("gokubedownscaler", func(d *appsv1.Deployment) {
+		metav1.SetMetaDataAnnotation(&d.ObjectMeta, "downscaler/original-replicas", "3")
+		d.Spec.Replicas = new(int32(0))
+	})
+	goDownscalerWakes = puts("gokubedownscaler", func(d *appsv1.Deployment) {
+		delete(d.Annotations, "downscaler/original-replicas")
+		d.Spec.Replicas = new(int32(3))
+	})
+	kubeGreenWakes    = merges("manager", "{spec: {replicas: 3}}")
+	flaggerRests      = merges("flagger", "{spec: {replicas: 0}}")
+	flaggerAnalyses   = merges("flagger", "{spec: {replicas: 2}}")
+	rolloutsTakesOver = puts("rollouts-controller", func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) })
+)
+
+// kubeGreenSleeps applies the whole live object with force, so that kube-green shares every field.
+func kubeGreenSleeps(ctx context.Context) {
+	GinkgoHelper()
+	d := theDeployment(ctx)
+	d.TypeMeta = metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"}
+	d.ManagedFields = nil
+	d.Spec.Replicas = new(int32(0))
+	whole, err := yaml.Marshal(d)
+	Expect(err).NotTo(HaveOccurred())
+	Expect(env.ApplyYAML(ctx, "kube-green", namespace, string(whole), client.ForceOwnership)).To(Succeed())
+}
+
+func merges(manager, patch string) toolWrite {
+	return func(ctx context.Context) {
+		Expect(env.MergeYAML(ctx, manager, theDeployment(ctx), patch)).To(Succeed())
+	}
+}
+
+func puts(manager string, change func(*appsv1.Deployment)) toolWrite {
+	return func(ctx context.Context) {
+		Eventually(func() error {
+			d := theDeployment(ctx)
+			change(d)
+			return env.Client.Update(ctx, d, client.FieldOwner(manager))
+		}).Should(Succeed())
+	}
+}
+
+func scalesTo(manager string, replicas int32) toolWrite {
+	return func(ctx context.Context) { scale(ctx, manager, replicas) }
+}
+
+func appliesReplicas(manager string, replicas int) toolWrite {
+	return func(ctx context.Context) {
+		changed := strings.Replace(threeReplicas, "replicas: 3", fmt.Sprint("replicas: ", replicas), 1)
+		Expect(env.ApplyYAML(ctx, manager, namespace, changed, client.ForceOwnership)).To(Succeed())
+	}
+}
+
+// toolStory is an import between the writes of a tool.
+type toolStory struct {
+	// creator is the manager that creates the Deployment. The default is kubectl apply.
+	creator string
+	before  []toolWrite
+	// isFromFile imports the original manifest instead of the live Deployment.
+	isFromFile bool
+	// file matches the printed Application, with its comments unwrapped.
+	file types.GomegaMatcher
+	// warning is a regular expression for the only warning. It is empty if there must be none.
+	warning string
+	// A release follows the import, and each write in after. No release may change the replica count.
+	after []toolWrite
+}
+
+func leavesCountTo(manager string) types.GomegaMatcher {
+	return And(Not(ContainSubstring("replicas:")), MatchRegexp(`no replicas, because "%s".* manages`, manager))
+}
+
+func hasCount(replicas int) types.GomegaMatcher {
+	return ContainSubstring("\n  replicas: %d\n", replicas)
+}
+
+var (
+	commentBreak = regexp.MustCompile(`\n *# `)
+	warningLine  = regexp.MustCompile(`(?m)^Warning: .*$`)
+	imageLine    = regexp.MustCompile(`(?m)^  image: .*$`)
+)
+
+// releaseFile applies an imported file with a new tag. The Deployment must get the tag, and have this replica count.
+func releaseFile(ctx context.Context, file string, tag int, replicas int32) {
+	GinkgoHelper()
+	image := fmt.Sprint("registry.example/web:", tag)
+	mustKubectl(ctx, "apply", "--filename="+writeFile(imageLine.ReplaceAllString(file, "  image: "+image)))
+	Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+	released := theDeployment(ctx).Spec
+	Expect(released.Template.Spec.Containers[0].Image).To(Equal(image))
+	Expect(released.Replicas).To(HaveValue(Equal(replicas)))
+}
+
+func givenWrites(ctx context.Context, creator string, writes ...toolWrite) {
+	GinkgoHelper()
+	if creator == "" {
+		mustKubectl(ctx, "apply", "--filename="+writeFile(threeReplicas))
+	} else {
+		Expect(env.CreateYAML(ctx, creator, namespace, threeReplicas)).To(Succeed())
+	}
+	for _, write := range writes {
+		write(ctx)
+	}
+}
+
+var _ = Describe("An import beside another tool", func() {
+	DescribeTable("keeps the replica count and lets releases go out", func(ctx SpecContext, s toolStory) {
+		givenWrites(ctx, s.creator, s.before...)
+		count := *theDeployment(ctx).Spec.Replicas
+		source := "web"
+		if s.isFromFile {
+			source = "--filename=" + writeFile(threeReplicas)
+		}
+
+		adopted := pluginWithInput(ctx, "y\n", "import", source, "--adopt")
+		Expect(adopted.code).To(BeZero(), adopted.stderr)
+		Expect(commentBreak.ReplaceAllString(adopted.stdout, " ")).To(s.file)
+		beforeQuestion, _, _ := strings.Cut(adopted.stderr, "Proceed?")
+		if warnings := warningLine.FindAllString(beforeQuestion, -1); s.warning == "" {
+			Expect(warnings).To(BeEmpty())
+		} else {
+			Expect(warnings).To(ConsistOf(MatchRegexp(s.warning)))
+		}
+
+		releaseFile(ctx, adopted.stdout, 2, count)
+		for n, write := range s.after {
+			write(ctx)
+			releaseFile(ctx, adopted.stdout, n+3, *theDeployment(ctx).Spec.Replicas)
+		}
+	},
+		Entry("while py-kube-downscaler holds the Deployment at zero", toolStory{
+			before: []toolWrite{pyDownscalerSleeps},
+			file:   And(leavesCountTo("new-pykube"), Not(ContainSubstring("original-replicas:"))),
+			after:  []toolWrite{pyDownscalerWakes, pyDownscalerSleeps},
+		}),
+		Entry("after py-kube-downscaler has woken it", toolStory{
+			before: []toolWrite{pyDownscalerSleeps, pyDownscalerWakes},
+			file:   leavesCountTo("new-pykube"),
+			after:  []toolWrite{pyDownscalerSleeps, pyDownscalerWakes},
+		}),
+		Entry("after py-kube-downscaler has woken it, and Helm has applied the same count", toolStory{
+			before: []toolWrite{pyDownscalerSleeps, pyDownscalerWakes, appliesReplicas("helm", 3)},
+			file:   leavesCountTo("new-pykube"),
+			after:  []toolWrite{pyDownscalerSleeps},
+		}),
+		Entry("from a manifest, if py-kube-downscaler has scaled the live Deployment", toolStory{
+			before:     []toolWrite{pyDownscalerSleeps, pyDownscalerWakes},
+			isFromFile: true,
+			file:       leavesCountTo("new-pykube"),
+			after:      []toolWrite{pyDownscalerSleeps},
+		}),
+		Entry("while Flagger holds it at zero", toolStory{
+			before: []toolWrite{flaggerRests},
+			file:   leavesCountTo("flagger"),
+			after:  []toolWrite{flaggerAnalyses, flaggerRests},
+		}),
+		Entry("during an analysis of Flagger", toolStory{
+			before: []toolWrite{flaggerRests, flaggerAnalyses},
+			file:   leavesCountTo("flagger"),
+			after:  []toolWrite{flaggerRests},
+		}),
+		Entry("after Argo Rollouts has scaled it down", toolStory{
+			before: []toolWrite{rolloutsTakesOver},
+			file:   leavesCountTo("rollouts-controller"),
+		}),
+		Entry("while KEDA scales it", toolStory{
+			before: []toolWrite{scalesTo("keda", 4)},
+			file:   leavesCountTo("keda"),
+			after:  []toolWrite{scalesTo("keda", 0), scalesTo("keda", 1)},
+		}),
+		Entry("after GoKubeDownscaler has woken it, with a warning", toolStory{
+			before:  []toolWrite{goDownscalerSleeps, goDownscalerWakes},
+			file:    leavesCountTo("gokubedownscaler"),
+			warning: "GoKubeDownscaler .* no longer scales",
+		}),
+		Entry("while kube-green holds it at zero, with a warning", toolStory{
+			before:  []toolWrite{kubeGreenSleeps},
+			file:    leavesCountTo("kube-green"),
+			warning: "kube-green .* no longer",
+			after:   []toolWrite{kubeGreenWakes},
+		}),
+		Entry("after kube-green has woken it, with a warning", toolStory{
+			before:  []toolWrite{kubeGreenSleeps, kubeGreenWakes},
+			file:    leavesCountTo("manager"),
+			warning: "kube-green .* no longer",
+		}),
+		Entry("with Keel's label, with a warning", toolStory{
+			before:  []toolWrite{merges("kubectl-label", "{metadata: {labels: {keel.sh/policy: minor}}}")},
+			file:    hasCount(3),
+			warning: "Keel.* blocks every release",
+		}),
+		Entry("with Keel's annotation, with a warning", toolStory{
+			before:  []toolWrite{merges("kubectl-annotate", "{metadata: {annotations: {keel.sh/policy: force}}}")},
+			file:    hasCount(3),
+			warning: "Keel.* blocks every release",
+		}),
+		Entry("with Keel's policy never", toolStory{
+			before: []toolWrite{merges("kubectl-label", "{metadata: {labels: {keel.sh/policy: never}}}")},
+			file:   hasCount(3),
+		}),
+		Entry("after kubectl scale", toolStory{before: []toolWrite{scalesTo("kubectl", 5)}, file: hasCount(5)}),
+		Entry("after an edit in k9s", toolStory{before: []toolWrite{merges("k9s", "{spec: {replicas: 5}}")}, file: hasCount(5)}),
+		Entry("after Flux has set the count", toolStory{before: []toolWrite{appliesReplicas("kustomize-controller", 5)}, file: hasCount(5)}),
+		Entry("after an unknown deployment tool has created and scaled it", toolStory{
+			creator: "deployer",
+			before:  []toolWrite{merges("deployer", "{spec: {replicas: 5}}")},
+			file:    hasCount(5),
+		}),
+		Entry("after a person has scaled it to zero, with a warning", toolStory{
+			before:  []toolWrite{merges("kubectl-patch", "{spec: {replicas: 0}}")},
+			file:    hasCount(0),
+			warning: "replicas: 0, which keeps the pods off",
+		}),
+	)
+
+	It("warns of the zero that a paused KEDA has left, and KEDA resumes once the file omits it", func(ctx SpecContext) {
+		givenWrites(ctx, "", scalesTo("keda", 4), scalesTo("keda", 0))
+		adopted := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(adopted.stderr).To(MatchRegexp("Warning: .*keeps the pods off.* remove that line"))
+
+		file := strings.Replace(adopted.stdout, "  replicas: 0\n", "", 1)
+		releaseFile(ctx, file, 2, 0)
+		scale(ctx, "keda", 2)
+		releaseFile(ctx, file, 3, 2)
+	})
+
+	It("lets kube-green scale the Application after the steps in its warning", func(ctx SpecContext) {
+		givenWrites(ctx, "", kubeGreenSleeps, kubeGreenWakes)
+		adopted := plugin(ctx, "import", "web", "--adopt", "--yes")
+		take := regexp.MustCompile(`run: (kubectl .*)`).FindStringSubmatch(adopted.stderr)
+		Expect(take).NotTo(BeNil(), adopted.stderr)
+
+		releaseFile(ctx, adopted.stdout+"  replicas: 3\n", 2, 3)
+		mustKubectl(ctx, append(strings.Fields(take[1])[1:], "--yes")...)
+		for _, replicas := range []int32{0, 3} {
+			Expect(env.MergeYAML(ctx, "kube-green", theApplication(ctx), fmt.Sprintf("{spec: {replicas: %d}}", replicas))).To(Succeed())
+			Eventually(ctx, theDeployment).Should(HaveField("Spec.Replicas", HaveValue(Equal(replicas))))
+		}
+	})
+
+	It("adopts no Deployment that GoKubeDownscaler has yet to wake, and goes on with the others", func(ctx SpecContext) {
+		givenWrites(ctx, "", goDownscalerSleeps)
+		createDeployment(ctx, "worker")
+		converted := plugin(ctx, "import", "--all")
+		Expect(converted.code).To(BeZero(), converted.stderr)
+		Expect(converted.stderr).To(ContainSubstring("Warning: deployment/web: GoKubeDownscaler"))
+
+		for _, source := range []string{"web", "--filename=" + writeFile(threeReplicas), "--all"} {
+			refused := plugin(ctx, "import", source, "--adopt", "--yes")
+			Expect(refused.code).To(Equal(1), source)
+			Expect(refused.stderr).To(MatchRegexp("GoKubeDownscaler .* never wake"), source)
+			Expect(theDeployment(ctx).OwnerReferences).To(BeEmpty(), source)
+		}
+		expectRelease(ctx, "worker")
+
+		By("adopting it for an Application that exists")
+		applySpec(ctx, "{image: 'registry.example/web:1', selector: {matchLabels: {app: web}}}")
+		refused := plugin(ctx, "adopt", "web", "--yes")
+		Expect(refused.code).To(Equal(1))
+		Expect(refused.stdout + refused.stderr).To(MatchRegexp("GoKubeDownscaler .* never wake"))
+		Expect(theDeployment(ctx).OwnerReferences).To(BeEmpty())
+
+		By("adopting it in the morning")
+		goDownscalerWakes(ctx)
+		succeeds(ctx, "adopt", "web", "--yes")
+		expectRelease(ctx, "web")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+	})
+
+	DescribeTable("pins a Service's IP families only if a user has chosen them", func(ctx SpecContext, fields string, isPinned bool) {
+		givenWrites(ctx, "")
+		mustKubectl(ctx, "apply", "--filename="+writeFile(
+			"---\n{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}], "+fields+"}}"))
+		families := theService(ctx).Spec.IPFamilies
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		Expect(file).To(ContainSubstring("ipFamilyPolicy: PreferDualStack"))
+		Expect(strings.Contains(file, "ipFamilies:")).To(Equal(isPinned), file)
+		Expect(theService(ctx).Spec.IPFamilies).To(Equal(families))
+	},
+		Entry("with only a policy", "ipFamilyPolicy: PreferDualStack", false),
+		Entry("with a policy and an order", "ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6, IPv4]", true),
+	)
+})
