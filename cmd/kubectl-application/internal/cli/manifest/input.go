@@ -1,7 +1,6 @@
 package manifest
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -13,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/resource"
-	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 )
 
@@ -64,7 +62,7 @@ func (i *Input) Objects(name string, stdin io.Reader) (all []Object, err error) 
 	case i.kustomize != "" && readsFiles:
 		return nil, errors.New("--kustomize cannot be combined with --filename or --recursive")
 	case i.kustomize != "":
-		return build(name)
+		return build(name, filesys.MakeFsOnDisk())
 	case name == Stdin:
 		return parse(nameOf(name), stdin)
 	}
@@ -101,44 +99,4 @@ func parseFile(name string) ([]Object, error) {
 	}
 	defer file.Close()
 	return parse(name, file)
-}
-
-func build(directory string) ([]Object, error) {
-	options, files := krusty.MakeDefaultOptions(), &boundedFiles{FileSystem: filesys.MakeFsOnDisk()}
-	built, err := krusty.MakeKustomizer(options).Run(files, directory)
-	if files.exceeded != nil { // kustomize's own error would hide the exceeded limit
-		return nil, files.exceeded
-	} else if err != nil {
-		return nil, fmt.Errorf("building %s: %w", directory, err)
-	}
-	encoded, err := built.AsYaml()
-	if err != nil {
-		return nil, fmt.Errorf("building %s: %w", directory, err)
-	}
-	return parse(directory, bytes.NewReader(encoded))
-}
-
-// boundedFiles applies the limits to each file before kustomize parses it.
-type boundedFiles struct {
-	filesys.FileSystem
-
-	exceeded error
-}
-
-// ReadFile implements filesys.FileSystem.
-func (b *boundedFiles) ReadFile(name string) ([]byte, error) {
-	file, err := b.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	content, err := readBounded(name, file)
-	if err == nil {
-		_, err = documentsOf(name, content)
-	}
-	if errors.As(err, new(limitError)) {
-		b.exceeded = err
-		return nil, err
-	}
-	return b.FileSystem.ReadFile(name) // a generator's input need not be YAML
 }

@@ -38,6 +38,8 @@ type Result struct {
 	Applications []Application
 	// Skipped describes each object of the file that is not an Application.
 	Skipped []string
+	// Objects lists all objects of the file.
+	Objects []Object
 }
 
 // Object is one object from a file.
@@ -75,7 +77,7 @@ func (i *Input) Read(file string, in io.Reader, chosen string) (*Result, error) 
 	if err != nil {
 		return nil, err
 	}
-	result := &Result{}
+	result := &Result{Objects: objects}
 	for _, object := range objects {
 		if err := result.add(object, chosen); err != nil {
 			return nil, err

@@ -22,12 +22,15 @@ func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) (
 	// Predict the Applications of all files together.
 	files, readErr := o.readFiles()
 	var applications []*manifest.Application
+	var objects []manifest.Object
 	for _, file := range files {
+		objects = append(objects, file.Objects...)
 		for i := range file.Applications {
 			file.Applications[i].SetNamespace(c.Namespace)
 			applications = append(applications, &file.Applications[i])
 		}
 	}
+	o.input.WarnOfKustomize(o.factory.ErrOut, objects)
 	subjects, err := upToFirstError(applications, func(a *manifest.Application) (*toolapply.AppliedFile, error) {
 		return toolapply.PredictApplication(ctx, c.In(a.Namespace), a.Content, a.Origin, o.manager, o.serverSide)
 	})

@@ -68,11 +68,13 @@ func (o *options) run() error {
 		return errors.New("no file: name one with --filename, or - for the standard input")
 	}
 	p := &manifestview.Printer{Out: o.factory.Out, Format: o.format, Redact: o.redact}
+	var objects []manifest.Object
 	for _, file := range o.input.Names() {
 		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
 		if err != nil {
 			return err
 		}
+		objects = append(objects, read.Objects...)
 		for _, skipped := range read.Skipped {
 			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, kube.ApplicationResource.Group)
 		}
@@ -94,5 +96,6 @@ func (o *options) run() error {
 			}
 		}
 	}
+	o.input.WarnOfKustomize(o.factory.ErrOut, objects)
 	return p.Flush()
 }

@@ -163,11 +163,14 @@ func (o *options) run(ctx context.Context, names []string) error {
 	for _, name := range names {
 		w.add(c, name, nil)
 	}
-	for _, file := range o.input.Names() {
-		if err := w.addFile(c, file); err != nil {
-			return err
-		}
+	objects, err := o.input.All(o.factory.In)
+	if err != nil {
+		return err
 	}
+	if err := w.addManifests(c, objects); err != nil {
+		return err
+	}
+	o.input.WarnOfKustomize(o.factory.ErrOut, objects)
 	if len(w.targets) == 0 {
 		return fmt.Errorf("--filename=%s has no Application: pass the file that you applied", strings.Join(o.input.Names(), ","))
 	}
@@ -191,15 +194,11 @@ func (o *options) matchingNames(ctx context.Context, c *kube.Client) (names []st
 		c.Namespace, o.selector, o.factory.Target(c.Namespace).Kubectl("get", kube.ApplicationResource.String(), "--show-labels"))
 }
 
-// addFile adds a target for each Application in a file. It does not decode their specs, so that the fields of a newer
+// addManifests adds a target for each Application among the objects. It does not decode their specs, so that the fields of a newer
 // operator cause no error.
-func (w *waiter) addFile(c *kube.Client, file string) error {
-	objects, err := w.input.Objects(file, w.factory.In)
-	if err != nil {
-		return err
-	}
+func (w *waiter) addManifests(c *kube.Client, objects []manifest.Object) error {
 	for _, object := range objects {
-		if object.GroupVersionKind().GroupKind() != appobject.Application.GroupVersionKind().GroupKind() {
+		if !object.IsApplication() {
 			continue
 		}
 		if err := object.EnforceNamespace(w.factory.ChosenNamespace()); err != nil {

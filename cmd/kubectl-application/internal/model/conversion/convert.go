@@ -18,7 +18,7 @@ type Result struct {
 	App *v1alpha1.Application
 	// Notes are printed above the fields that they concern.
 	Notes []Note
-	// Computed has a note for each label and annotation that a tool computes for each release. YAML does not print them.
+	// Computed has a note for each label, annotation and name that a tool computes for each release. YAML does not print them.
 	Computed []Note
 }
 
@@ -107,7 +107,11 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 		c.noteRepeatedPorts(app)
 		c.noteRepeatedImage(app)
 	}
-	return &Result{App: app, Notes: c.notes, Computed: c.computedNotes(app)}, nil
+	generated, err := generatedNameNotes(app)
+	if err != nil {
+		return nil, err
+	}
+	return &Result{App: app, Notes: c.notes, Computed: append(c.computedNotes(app), generated...)}, nil
 }
 
 // convert tries the possible combinations of short fields, the most concise first. It returns the first Application

@@ -1,0 +1,15 @@
+// Package kustomize knows the configuration with which kustomize updates Applications, and the names that kustomize generates.
+package kustomize
+
+import (
+	_ "embed" // the configuration
+)
+
+// Configuration is a copy of deploy/samples/gitops/kustomize.yaml.
+//
+//go:embed zz_generated.configuration.yaml
+var Configuration string
+
+// AddConfiguration is the step that makes kustomize update Applications, as the end of a sentence.
+const AddConfiguration = "copy the operator's deploy/samples/gitops/kustomize.yaml beside kustomization.yaml, " +
+	"and add this line there: configurations: [kustomize.yaml]"
