@@ -252,6 +252,14 @@ var _ = Describe("An import beside another tool", func() {
 		releaseFile(ctx, file, 3, 2)
 	})
 
+	It("omits a downscaler's annotation from a manifest that was saved at night", func(ctx SpecContext) {
+		givenWrites(ctx, "", pyDownscalerSleeps)
+		saved := kubectl(ctx, "", "get", "deployment/web", "--output=yaml", "--namespace="+namespace).stdout
+		converted := pluginWithInput(ctx, saved, "import", "--filename=-")
+		Expect(converted.stdout).To(And(ContainSubstring("kind: Application"), Not(ContainSubstring("original-replicas:"))))
+		Expect(converted.stderr).To(ContainSubstring("keeps the pods off"))
+	})
+
 	It("lets kube-green scale the Application after the steps in its warning", func(ctx SpecContext) {
 		givenWrites(ctx, "", kubeGreenSleeps, kubeGreenWakes)
 		adopted := plugin(ctx, "import", "web", "--adopt", "--yes")
@@ -277,6 +285,7 @@ var _ = Describe("An import beside another tool", func() {
 			refused := plugin(ctx, "import", source, "--adopt", "--yes")
 			Expect(refused.code).To(Equal(1), source)
 			Expect(refused.stderr).To(MatchRegexp("GoKubeDownscaler .* never wake"), source)
+			Expect(refused.stdout).NotTo(ContainSubstring("name: web"), source)
 			Expect(theDeployment(ctx).OwnerReferences).To(BeEmpty(), source)
 		}
 		expectRelease(ctx, "worker")

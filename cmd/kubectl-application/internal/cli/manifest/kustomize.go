@@ -116,7 +116,7 @@ func (c configuredFiles) ReadFile(name string) ([]byte, error) {
 		return nil, err
 	}
 	for _, path := range pathsIn(kustomization) {
-		isInline := strings.Contains(path, "\n")
+		isInline := strings.ContainsAny(path, "\n{")
 		if !isInline && !c.Exists(filepath.Join(filepath.Dir(name), path)) {
 			return nil, errRemote
 		}

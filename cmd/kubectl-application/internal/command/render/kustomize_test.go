@@ -72,6 +72,10 @@ func TestKustomizationThatMissesFieldsOfAnApplicationDrawsAWarning(t *testing.T)
 			application: migrating, kustomization: onlyWeb + newTag +
 				`patches: [{target: {kind: Application}, patch: '[{"op": "replace", "path": "/spec/image", "value": "shop:2"}]'}]`,
 		},
+		"a new tag beside an inline patch": {
+			application: migrating, kustomization: onlyWeb + newTag + `patchesStrategicMerge: ["` + strings.TrimSpace(web("port: 80")) + `"]`,
+			want: "spec.image of",
+		},
 		"a new tag in an overlay": {
 			application: migrating, base: onlyWeb, kustomization: "resources: [base]\n" + newTag, want: "spec.image of",
 		},

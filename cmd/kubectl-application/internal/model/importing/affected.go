@@ -28,6 +28,8 @@ func (pl *Planner) checkOtherTools(ctx context.Context, p *Plan) error {
 	setsOwner := pl.Adopt && metav1.GetControllerOf(p.current) == nil
 	for _, effect := range adoption.Effects() {
 		if effect.StopsAdoption && setsOwner {
+			p.Document = nil
+			p.details.Reset() // the dry runs promise that nothing changes
 			return errors.New(effect.Text)
 		}
 		p.Notes = append(p.Notes, conversion.Note{Text: effect.Text})
