@@ -6,6 +6,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -87,8 +88,11 @@ func (r *request) planForDefault() (*Plan, error) {
 	var hotfix error
 	for _, c := range all {
 		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
-		if err != nil || len(p.Steps) > 0 {
-			return p, err
+		if err != nil {
+			return nil, err
+		}
+		if len(p.Steps) > 0 {
+			return p, r.checkSkipped(c)
 		}
 		hotfix = cmp.Or(hotfix, r.hotfixError(p))
 		if hotfix != nil && !isApplied(app) {
@@ -103,6 +107,28 @@ func (r *request) planForDefault() (*Plan, error) {
 	}
 	return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision that has worked, is not failing, and differs from the spec. "+
 		"To choose one with --to-revision, list the revisions:\n  %s", app.Name, HistoryCommand(r.target, app.Name))
+}
+
+// checkSkipped fails if the choice skips a revision that may have worked. While another tool holds the Deployment at zero
+// replicas, no revision enters the history, although a canary tool runs each in its own pods.
+func (r *request) checkSkipped(chosen Ranked) error {
+	s := r.state
+	if ptr.Deref(s.Deployment.Spec.Replicas, 1) > 0 {
+		return nil
+	}
+	for i := range s.ReplicaSets {
+		rs := &s.ReplicaSets[i]
+		number := revision.Number(rs)
+		if _, isRecorded := revision.Recorded(s.App, rs); isRecorded || number <= revision.Number(chosen.ReplicaSet) {
+			continue
+		}
+		if p, err := r.restore(candidate{rs, number}); err == nil && len(p.Steps) == 0 {
+			continue // this is the release to undo
+		}
+		return fmt.Errorf("cannot roll back Application %s: its Deployment is scaled to zero, so it is not known whether revision %d has worked. "+
+			"To choose a revision with --to-revision, list them:\n  %s", s.App.Name, number, HistoryCommand(r.target, s.App.Name))
+	}
+	return nil
 }
 
 // isApplied reports whether the operator has applied the current generation.
