@@ -8,6 +8,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -132,8 +133,36 @@ func BenchmarkWrites(b *testing.B) {
 	}
 }
 
-// BenchmarkReleaseAfterRolloutRestart compares the hotfix policies when kubectl owns only its restart annotation, so that there is
-// nothing to absorb. A release is one reconcile that applies, and one for each status of its rollout. The policies take turns.
+// addVariable gives the cached Deployment a variable from kubectl set env.
+func addVariable(s *server) {
+	const variable = `{"f:env":{".":{},"k:{\"name\":\"FIX\"}":{".":{},"f:name":{},"f:value":{}}}}`
+	deployment := claimInTemplate(s, "kubectl-set", `{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":`+variable+`}}}`)
+	container := &deployment.Spec.Template.Spec.Containers[0]
+	container.Env = append(container.Env, corev1.EnvVar{Name: "FIX", Value: "1"})
+}
+
+// A plan allocates several times as much as a reconcile that needs none.
+func TestAddedVariableCostsNoPlanAtRest(t *testing.T) {
+	allocations := func(policy v1alpha1.HotfixPolicy) float64 {
+		r, s := appAtRest(t, false)
+		app := s.cached["Application"].(*v1alpha1.Application)
+		app.Spec.HotfixPolicy = policy
+		addVariable(s)
+		return testing.AllocsPerRun(20, func() {
+			if _, err := reconcileOnce(t, r); err != nil {
+				t.Fatal(err)
+			}
+			app.Status = s.status
+		})
+	}
+	if share, absorb := allocations(v1alpha1.HotfixShare), allocations(v1alpha1.HotfixAbsorb); absorb > 1.2*share {
+		t.Errorf("a reconcile makes %.0f allocations under Absorb, and %.0f under Share", absorb, share)
+	}
+}
+
+// BenchmarkReleaseAfterRolloutRestart compares the hotfix policies when kubectl owns only its restart annotation and a variable
+// that the spec lacks, so that there is nothing to absorb. A release is one reconcile that applies, and one for each status of its
+// rollout. The policies take turns.
 func BenchmarkReleaseAfterRolloutRestart(b *testing.B) {
 	const annotation, statuses = "kubectl.kubernetes.io/restartedAt", 4
 	releaser := func(policy v1alpha1.HotfixPolicy) func() time.Duration {
@@ -142,6 +171,7 @@ func BenchmarkReleaseAfterRolloutRestart(b *testing.B) {
 		app.Spec.HotfixPolicy = policy
 		deployment := claimInTemplate(s, "kubectl-rollout", `{"f:metadata":{"f:annotations":{".":{},"f:`+annotation+`":{}}}}`)
 		deployment.Spec.Template.Annotations = map[string]string{annotation: "2026-01-01T00:00:00Z"}
+		addVariable(s)
 		return func() time.Duration {
 			started := time.Now()
 			s.requests = nil

@@ -106,7 +106,10 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 			s.status = app.Status
 			return s.apply("apply "+subresource, config)
 		},
-		Patch: func(_ context.Context, _ client.WithWatch, object client.Object, patch client.Patch, _ ...client.PatchOption) error {
+		Patch: func(_ context.Context, _ client.WithWatch, object client.Object, patch client.Patch, options ...client.PatchOption) error {
+			if len(new(client.PatchOptions).ApplyOptions(options).DryRun) > 0 {
+				return nil // no admission changes the object
+			}
 			data, err := patch.Data(object)
 			if err != nil || patch.Type() != types.JSONPatchType {
 				t.Errorf("patch of type %s: %v", patch.Type(), err)

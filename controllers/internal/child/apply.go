@@ -23,6 +23,11 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	if err != nil || !proceed {
 		return err
 	}
+	if c.isPatchWithheld && len(c.plan.Steps) > 0 {
+		if err := s.sendWithheld(ctx, c); err != nil {
+			return err
+		}
+	}
 
 	ctx = apiwarning.Collect(ctx, &c.result.Warnings)
 	result, err := s.Applier.Execute(ctx, c.plan, s.options(ctx, c, applySpec))

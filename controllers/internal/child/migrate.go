@@ -6,18 +6,13 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/applyconfigs/together"
 )
 
 // migrateAll ends the claims that no manager will release: those of an older operator, of a retired autoscaler, and of
@@ -58,46 +53,47 @@ func (s *Set) awaitsDeployment(c *child) bool {
 	return err != nil || planned.Apply == nil || planned.Apply.Blocked
 }
 
-// storePlannedOwners gives a child the managedFields that its plan assumes.
+// storePlannedOwners gives a child the managedFields that its plan assumes, unless that patch has to be withheld.
 func (s *Set) storePlannedOwners(ctx context.Context, c *child) error {
-	legacy := record.Former(c.live, s.LegacyManagers)
-	if legacy.Len() == 0 && !slices.ContainsFunc(s.children, s.isRetiredScaler) && !s.hasOneTimeClaim(c) {
+	withheld := c.mem.withheld
+	c.isPatchWithheld = withheld != nil && withheld.content == s.Applier.Digest(c.live)
+	if c.isPatchWithheld && withheld.spec == s.want.spec {
 		return nil
 	}
+	legacy := record.Former(c.live, s.legacyManagers(c))
+	hasOtherClaim := legacy.Len() > 0 || slices.ContainsFunc(s.children, s.isRetiredScaler)
+	if withheld == nil && !hasOtherClaim && !s.mayHaveOneTimeClaim(c) {
+		return nil
+	}
+
+	// Plan on top of a withheld patch, because the claims that an earlier spec has ended stay ended.
 	intents, err := s.want.intents()
+	if err != nil && !hasOtherClaim {
+		return nil // planAll reports the invalid spec
+	}
 	if err != nil { // no part of an invalid spec takes effect
 		return err
 	}
-	planned, err := s.planFor(c, intents[c.ID], c.live)
-	if err != nil || planned.Apply == nil || planned.Apply.Live == c.live {
+	c.mem.withoutOneTimeClaim = Digest{}
+	planned, err := together.Plan(s.inputFor(c, intents[c.ID], c.withheldOwners(c.live)))
+	if err != nil || planned.Apply == nil {
 		return err
+	}
+	if planned.Apply.Live == c.live {
+		c.planned = planned
+		c.mem.withheld = nil
+		c.mem.withoutOneTimeClaim = s.claimsDigest(c)
+		return nil
 	}
 	c.result.Intent = intents[c.ID]
 
 	// With a stale Application, the operator could drop the claim on a hotfix that the current spec does not contain.
-	dropped := s.lostOneTimeClaims(c.live, planned.Apply.Live, legacy)
-	if len(dropped) > 0 {
+	if len(s.lostOneTimeClaims(c.live, planned.Apply.Live, legacy)) > 0 {
 		if err := s.checkCurrent(ctx, s.APIReader); err != nil {
 			return err
 		}
 	}
-	patch, err := record.Replace(c.live, planned.Apply.Live.GetManagedFields())
-	if err != nil {
-		return err
-	}
-	patched, err := s.patchOwnership(ctx, c, patch)
-	if err != nil {
-		return err
-	}
-
-	s.observe(c, patched)
-	c.result.Dropped = append(c.result.Dropped, dropped...)
-	if legacy.Len() > 0 {
-		s.Metrics.Deprecated.Migrations.WithLabelValues(c.Kind.Kind).Inc()
-		log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind,
-			outcome.KeyOutcome, outcome.Migrated, outcome.KeyManagers, sets.List(legacy))
-	}
-	return nil
+	return s.sendOrWithhold(ctx, c, &claimPatch{entries: planned.Apply.Live.GetManagedFields(), legacy: legacy})
 }
 
 func (s *Set) isOneTime(m managedfields.Manager) bool {
@@ -105,41 +101,18 @@ func (s *Set) isOneTime(m managedfields.Manager) bool {
 	return isAbsorbed || record.IsOneTime(m, s.OneTimeManagers)
 }
 
-// hasOneTimeClaim reports whether a one-time manager owns a field that the spec sets, that the operator owns, or that may have a
-// default. It compares no values. The annotation of kubectl rollout restart stays for good, and must not cost a plan in each reconcile.
-func (s *Set) hasOneTimeClaim(c *child) bool {
+// mayHaveOneTimeClaim reports whether only a plan can tell that no one-time claim ends. The claims of kubectl rollout restart and
+// kubectl set env stay for good, and must not cost a plan in each reconcile. A current memo shows that no value has changed.
+func (s *Set) mayHaveOneTimeClaim(c *child) bool {
 	isOneTime := func(entry metav1.ManagedFieldsEntry) bool { return s.isOneTime(managedfields.ManagerOf(&entry)) }
 	if !slices.ContainsFunc(c.live.GetManagedFields(), isOneTime) {
 		return false
 	}
-	digest := s.claimsDigest(c)
-	if digest == c.mem.withoutOneTimeClaim {
-		return false
-	}
-
-	intents, err := s.want.intents()
-	if err != nil {
-		return false // planAll reports the invalid spec
-	}
-	managed := managedfields.Recorded(c.live)
-	relevant := managed.Fields(record.Operator).Union(intents[c.ID].Fields())
-	for _, entry := range managed {
-		if !s.isOneTime(entry.Manager) {
-			continue
-		}
-		claimed := entry.Fields.Leaves()
-		if !claimed.Intersection(relevant).Empty() || !claimed.RecursiveDifference(neverDefaulted).Empty() {
-			return true
-		}
-	}
-	c.mem.withoutOneTimeClaim = digest
-	return false
+	_, isCurrent := s.recall(c)
+	return !isCurrent || s.claimsDigest(c) != c.mem.withoutOneTimeClaim
 }
 
-// neverDefaulted are the parts of a child in which the API server fills in no default.
-var neverDefaulted = fieldpath.NewSet(fieldpath.MakePathOrDie("metadata"), fieldpath.MakePathOrDie("spec", "template", "metadata"))
-
-// claimsDigest identifies the input of hasOneTimeClaim. The memo cannot do that, because it ignores other managers.
+// claimsDigest identifies the spec, and the claims of the operator and of one-time managers. The memo ignores other managers.
 func (s *Set) claimsDigest(c *child) Digest {
 	input := slices.Clone(s.want.spec[:])
 	for _, entry := range c.live.GetManagedFields() {
@@ -167,14 +140,4 @@ func (s *Set) lostOneTimeClaims(before, after metav1.Object, legacy sets.Set[str
 		}
 	}
 	return lost
-}
-
-// patchOwnership sends a JSON patch that changes the ownership of a child, and returns the response.
-func (s *Set) patchOwnership(ctx context.Context, c *child, patch []byte) (client.Object, error) {
-	if err := s.admit(pace.Required, c); err != nil {
-		return nil, err
-	}
-	patched := c.live.DeepCopyObject().(client.Object)
-	//nolint:forbidigo // an apply cannot change managedFields
-	return patched, s.Client.Patch(ctx, patched, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(v1alpha1.FieldManager))
 }

@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
 // Orphan detaches the children from an Application that is being deleted. It returns the names of the children that
@@ -61,6 +62,11 @@ func (s *Set) orphan(ctx context.Context, c *child) (lost bool, err error) {
 	}
 	patch, err := record.Release(live, s.app, desired.OwnLabels(s.app, c.Kind))
 	if err != nil {
+		return false, err
+	}
+
+	// This patch is never withheld: without it, the garbage collector deletes the child.
+	if err := s.admit(pace.Required, c); err != nil {
 		return false, err
 	}
 	if _, err := s.patchOwnership(ctx, c, patch); err != nil {

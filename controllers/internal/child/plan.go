@@ -33,7 +33,7 @@ func (s *Set) plan(c *child) error {
 		return nil
 	}
 	// A current memo implies that the Application may still write the object, because its metadata is unchanged.
-	known, current := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+	known, current := s.recall(c)
 	if current && known.Exact {
 		return s.conclude(c, known)
 	}
@@ -46,9 +46,12 @@ func (s *Set) plan(c *child) error {
 		return s.conclude(c, known)
 	}
 
-	planned, err := s.planFor(c, intents[c.ID], c.live)
-	if err != nil {
-		return err
+	planned := c.planned
+	if planned == nil {
+		planned, err = s.planFor(c, intents[c.ID], c.live)
+		if err != nil {
+			return err
+		}
 	}
 	switch {
 	case planned.Prune:
@@ -100,11 +103,36 @@ func (c *child) setPlan(plan *ssa.Plan) {
 	c.result.Difference = plan.Difference
 }
 
-// planFor calls together.Plan with the settings and the memory of the operator.
+// recalled is the memo's result for one version of a child.
+type recalled struct {
+	of        client.Object
+	result    ssa.Result
+	isCurrent bool
+}
+
+// recall returns the memo's result for the live child. It computes the child's digest only once.
+func (s *Set) recall(c *child) (result ssa.Result, isCurrent bool) {
+	if c.live == nil || c.recalled.of != c.live {
+		c.recalled.result, c.recalled.isCurrent = s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+		c.recalled.of = c.live
+	}
+	return c.recalled.result, c.recalled.isCurrent
+}
+
+// planFor plans the apply to one version of a child. The plan assumes that a withheld patch precedes the apply.
 func (s *Set) planFor(c *child, intent *ownership.Intent, live client.Object) (*together.Planned, error) {
-	return together.Plan(together.Input{
+	planned, err := together.Plan(s.inputFor(c, intent, c.withheldOwners(live)))
+	if err == nil && planned.Apply != nil && c.isPatchWithheld {
+		planned.Apply.Live = live // the status must show the real owners
+	}
+	return planned, err
+}
+
+// inputFor adds the settings and the memory of the operator to the input of together.Plan.
+func (s *Set) inputFor(c *child, intent *ownership.Intent, live client.Object) together.Input {
+	return together.Input{
 		App: s.app, Row: c.Child, Types: s.Applier.Types, Intent: intent, Live: live,
-		LegacyManagers: s.LegacyManagers, OneTimeManagers: s.OneTimeManagers,
+		LegacyManagers: s.legacyManagers(c), OneTimeManagers: s.OneTimeManagers,
 		RetiredScaler: slices.ContainsFunc(s.children, s.isRetiredScaler), Replicas: s.mem.replicas,
-	})
+	}
 }

@@ -75,6 +75,9 @@ func (s *Set) explainFailure(c *child) {
 
 // isAtOwnershipStep reports whether the next of several steps changes only ownership. A denial of that step concerns the live object.
 func (c *child) isAtOwnershipStep() bool {
+	if c.isPatchWithheld && c.mem.withheld.blocksApply {
+		return true
+	}
 	if c.live == nil || c.live != c.plan.Live || len(c.plan.Steps) <= 1 {
 		return false
 	}

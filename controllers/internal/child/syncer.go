@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -63,6 +64,11 @@ type child struct {
 	live client.Object
 	// cached is the resourceVersion of the object in the cache, or empty.
 	cached string
+	// recalled and planned pass the work of the stage migrate on to the stage plan. planned may be nil.
+	recalled recalled
+	planned  *together.Planned
+	// isPatchWithheld is set if the withheld patch in the memory belongs to the content of live.
+	isPatchWithheld bool
 	// plan is nil if the spec does not ask for the child.
 	plan   *ssa.Plan
 	result *outcome.Result
@@ -131,6 +137,8 @@ type childMemory struct {
 	pin   pin
 	// withoutOneTimeClaim is the last claimsDigest for which there was nothing to absorb.
 	withoutOneTimeClaim Digest
+	// withheld is the last patch of managedFields, if admission has denied it or would have replaced the pods.
+	withheld *claimPatch
 	// reorders counts how often the order of a list was restored for the current spec.
 	reorders int
 }

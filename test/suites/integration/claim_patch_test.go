@@ -1,0 +1,169 @@
+package integration
+
+import (
+	"context"
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+const (
+	absorb     = "hotfixPolicy: Absorb, "
+	withLimits = "resources: {limits: {memory: 1Gi}}, "
+)
+
+func demandLimits(ctx context.Context) {
+	GinkgoHelper()
+	addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.spec.template.spec.containers.all(c, has(c.resources.limits))", message: "limits are required"}]`)
+	eventuallyDryRun(ctx, MatchError(ContainSubstring("limits are required")))
+}
+
+func addPodLabel(ctx context.Context) {
+	GinkgoHelper()
+	addPolicy(ctx, "Mutating", `
+  failurePolicy: Fail
+  reinvocationPolicy: Never
+  mutations:
+  - patchType: ApplyConfiguration
+    applyConfiguration:
+      expression: >-
+        Object{spec: Object.spec{template: Object.spec.template{metadata: Object.spec.template.metadata{labels: {"team": "shop"}}}}}`)
+	Eventually(func() (map[string]string, error) {
+		created := probeDeployment()
+		err := env.Client.Create(ctx, created, client.DryRunAll)
+		return created.Spec.Template.Labels, err
+	}).Should(HaveKey("team"))
+}
+
+// claimsToDrop is a history after which the operator has to patch the Deployment's managedFields.
+type claimsToDrop struct {
+	// prepare runs beside the operator. It leaves the Deployment with the image a:1.
+	prepare func(context.Context)
+	// fields are those of the spec besides the image and the hotfixPolicy.
+	fields string
+}
+
+var (
+	adoptedByHand = claimsToDrop{fields: "selector: {matchLabels: {app: web}}, containerName: a, ", prepare: func(ctx context.Context) {
+		kubectl(ctx, "create", "deployment", web, "--image=a:1")
+		kubectl(ctx, "annotate", "deployment", web, v1alpha1.AnnotationAdopt+"="+web)
+		given(ctx, "{selector: {matchLabels: {app: web}}, containerName: a, image: 'a:1'}")
+	}}
+	undoneHotfix = claimsToDrop{prepare: func(ctx context.Context) {
+		given(ctx, "{image: 'a:0'}")
+		kubectl(ctx, "set", "image", "deployment/web", "app=a:1")
+		given(ctx, "{image: 'a:1'}")
+	}}
+	openHotfix = claimsToDrop{prepare: func(ctx context.Context) {
+		given(ctx, "{image: 'a:0'}")
+		kubectl(ctx, "set", "image", "deployment/web", "app=a:1", "--field-manager=k9s")
+	}}
+)
+
+func (c claimsToDrop) spec(fields string, tag int) string {
+	return fmt.Sprintf("{%s%s%simage: 'a:%d'}", absorb, c.fields, fields, tag)
+}
+
+var _ = Describe("The patch that drops claims", func() {
+	podTemplate := func(ctx context.Context) corev1.PodTemplateSpec { return mustGet(ctx, deployment).Spec.Template }
+
+	DescribeTable("replaces no pod and blocks no release", func(ctx SpecContext, claims claimsToDrop, addAdmission func(context.Context)) {
+		claims.prepare(ctx)
+		addAdmission(ctx)
+		before := podTemplate(ctx)
+
+		By("ending the claims, which changes no value")
+		given(ctx, claims.spec("", 1))
+		waitForQuiet()
+		Expect(podTemplate(ctx)).To(BeComparableTo(before))
+
+		By("reconciling at rest")
+		mark := auditMark()
+		touch(ctx, "again")
+		catchUp()
+		Expect(env.Audit().Since(mark, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(namespace),
+			cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("applications")))).To(BeEmpty())
+		Expect(mustGet(ctx, application)).To(beSynced())
+
+		By("releasing the limits, and then another image")
+		given(ctx, claims.spec(withLimits, 1))
+		Expect(podTemplate(ctx).Spec.Containers[0].Resources.Limits).NotTo(BeEmpty())
+		waitForQuiet()
+		given(ctx, claims.spec(withLimits, 2))
+		Expect(liveImage(ctx)).To(Equal("a:2"))
+	},
+		Entry("after an adoption by hand, if a policy demands limits", adoptedByHand, demandLimits),
+		Entry("after an adoption by hand, if a policy adds a pod label", adoptedByHand, addPodLabel),
+		Entry("after a hotfix, if a policy demands limits", openHotfix, demandLimits),
+		Entry("after a hotfix, without a policy", openHotfix, func(context.Context) {}),
+	)
+
+	It("precedes the next release of a hotfixed field, if a policy that adds a pod label has delayed it", func(ctx SpecContext) {
+		openHotfix.prepare(ctx)
+		addPodLabel(ctx)
+		given(ctx, openHotfix.spec("", 1))
+		whileOperatorIsDown(ctx, func() {})
+		waitForQuiet()
+		Expect(podTemplate(ctx).Labels).NotTo(HaveKey("team"))
+
+		given(ctx, openHotfix.spec("", 2))
+		Expect(liveImage(ctx)).To(Equal("a:2"))
+	})
+
+	It("does not drop a new hotfix along with the claims that a policy has delayed", func(ctx SpecContext) {
+		openHotfix.prepare(ctx)
+		addPodLabel(ctx)
+		given(ctx, openHotfix.spec("", 1))
+		kubectl(ctx, "set", "image", "deployment/web", "app=a:fix", "--field-manager=k9s")
+
+		write(ctx, openHotfix.spec("", 2))
+		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "k9s", byUpdate)))
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("a:fix"))
+	})
+
+	It("delays only an apply that conflicts, if a policy denies it", func(ctx SpecContext) {
+		undoneHotfix.prepare(ctx)
+		demandLimits(ctx)
+
+		By("adding Absorb, the limits and another image together")
+		write(ctx, undoneHotfix.spec(withLimits, 2))
+		Eventually(ctx, application).Should(beForbidden("Deployment", "first correct the violation"))
+		Expect(liveImage(ctx)).To(Equal("a:1"))
+
+		By("making the two edits separately, as the message advises")
+		given(ctx, undoneHotfix.spec(withLimits, 1))
+		given(ctx, undoneHotfix.spec(withLimits, 2))
+		Expect(liveImage(ctx)).To(Equal("a:2"))
+	})
+
+	It("migrates a legacy operator's fields after the release that a policy accepts", func(ctx SpecContext) {
+		const spec = "{" + withLimits + "replicas: 3, port: 8080, expose: NodePort, image: 'registry.example/web:%d'}"
+		old := &olderOperator{manager: v1alpha1.FieldManager}
+		old.upgrade(ctx, fmt.Sprintf(spec, 1), func() { demandLimits(ctx) })
+		eventuallySynced(ctx)
+		given(ctx, fmt.Sprintf(spec, 2))
+		Expect(podTemplate(ctx).Spec.Containers[0]).To(And(HaveField("Image", "registry.example/web:2"), HaveField("Env", BeEmpty())))
+	})
+
+	It("causes the Event ClaimDropped only for values that the spec has", func(ctx SpecContext) {
+		const isDropped = "Normal " + v1alpha1.ReasonClaimDropped
+		given(ctx, "{"+absorb+"image: 'a:1'}")
+		edit(ctx, "kubectl-patch", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {port: 80}}}]}}}}")
+		kubectl(ctx, "set", "serviceaccount", "deployment/web", "shop")
+		waitForQuiet()
+		Expect(managedFieldsPatches("deployments", begin)).NotTo(BeEmpty())
+		Expect(eventReasons(ctx)).NotTo(ContainElement(isDropped))
+
+		given(ctx, "{"+absorb+"image: 'a:1', serviceAccountName: shop}")
+		Eventually(ctx, eventReasons).Should(ContainElement(isDropped))
+	})
+})
