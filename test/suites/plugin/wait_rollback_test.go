@@ -190,6 +190,14 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		p.stopServing(ctx, podlives.QuickKills)
 		p.releaseFailing(ctx)
 
+		By("undoing a release whose pods end by themselves")
+		p.editFile(podlives.Ends.Repository())
+		p.apply(ctx)
+		ended := p.wait(ctx, "--timeout=20s")
+		Expect(ended.code).To(Equal(1))
+		Expect(ended.stderr).To(MatchRegexp("pods have ended.* exit code 3"))
+		awaitServing(ctx, p.serving.choices.image)
+
 		p.keepEvicting(ctx)
 		p.loseOnePod(ctx)
 	})

@@ -36,6 +36,8 @@ const (
 	BrieflyUnready Story = "briefly-unready"
 	// Evicted is ready for a while, and is then evicted by its node.
 	Evicted Story = "evicted"
+	// Ends is ready for a while, and then ends with exit code 3, because its container is never restarted.
+	Ends Story = "ends"
 	// LostNode has a running container, but is no longer ready, because its node has stopped reporting.
 	LostNode Story = "lost-node"
 	// MissingVolume is never created, because a volume cannot be mounted.
@@ -59,6 +61,8 @@ type stage struct {
 	ticks int
 	// wasReady makes an unready pod one that has lost its readiness. isEvicted also ends it.
 	wasReady, isEvicted bool
+	// hasEnded ends the pod by an exit of its containers.
+	hasEnded bool
 }
 
 const (
@@ -98,6 +102,7 @@ var stories = map[Story][]stage{
 	Unready:        {{recording: "readiness", wasReady: true, age: longAgo}},
 	BrieflyUnready: {{recording: "readiness", wasReady: true, age: longAgo, ticks: 2 * phase}, {recording: running}},
 	Evicted:        {{recording: running, ticks: phase}, {recording: "readiness", wasReady: true, isEvicted: true}},
+	Ends:           {{recording: running, ticks: phase}, {recording: running, hasEnded: true}},
 	MissingVolume:  {{recording: "missing-volume", age: longAgo}},
 	LostNode:       {{recording: "node-not-ready", age: longAgo}},
 }
@@ -138,5 +143,8 @@ func (s stage) writeTo(pod *corev1.Pod, main int, address string, now time.Time)
 			container.LastTerminationState = corev1.ContainerState{}
 		}
 		status.ContainerStatuses = append(status.ContainerStatuses, container)
+	}
+	if s.hasEnded {
+		podstatuses.End(status, 3, now)
 	}
 }

@@ -20,3 +20,22 @@ func LoseReadiness(status *corev1.PodStatus, at time.Time) {
 func Evict(status *corev1.PodStatus) {
 	status.Phase, status.Reason, status.Message = corev1.PodFailed, "Evicted", "The node was low on resource: memory."
 }
+
+// End turns the status of a pod into that of one whose containers have exited, and have the restartPolicy Never.
+func End(status *corev1.PodStatus, exitCode int32, at time.Time) {
+	phase, reason := corev1.PodFailed, "Error"
+	if exitCode == 0 {
+		phase, reason = corev1.PodSucceeded, "Completed"
+	}
+	status.Phase = phase
+	status.Conditions = []corev1.PodCondition{
+		{Type: corev1.PodReady, Status: corev1.ConditionFalse, Reason: "PodCompleted", LastTransitionTime: metav1.NewTime(at)},
+	}
+	for i := range status.ContainerStatuses {
+		container := &status.ContainerStatuses[i]
+		container.Ready = false
+		container.State = corev1.ContainerState{
+			Terminated: &corev1.ContainerStateTerminated{ExitCode: exitCode, Reason: reason, FinishedAt: metav1.NewTime(at)},
+		}
+	}
+}

@@ -2,12 +2,10 @@ package rollout
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/applyconfigs/podhealth"
@@ -21,14 +19,21 @@ const (
 	maxRestarts = 3
 	maxOutages  = 3
 	maxUnready  = time.Minute
-	// outagesAtTimeout and evictionsAtTimeout fail a release that has not been watched for its whole period.
+	// outagesAtTimeout, exitsAtTimeout and evictionsAtTimeout fail a release that has not been watched for its whole period.
+	exitsAtTimeout     = 2
 	outagesAtTimeout   = 2
 	evictionsAtTimeout = 2
 )
 
 // failFast turns a verdict into a failure once the pods clearly do not keep serving.
 func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*corev1.Pod) Verdict {
-	if !t.FailFast || v.Outcome == Failed || len(pods) == 0 || o.imageOwners != "" {
+	if !t.FailFast || v.Outcome == Failed || o.imageOwners != "" {
+		return v
+	}
+	if t.keepExiting(o.deployment) {
+		return Verdict{Outcome: Failed, Message: t.describeExits(), isAboutPods: true, hasStoppedServing: true}
+	}
+	if len(pods) == 0 {
 		return v
 	}
 	failure := Verdict{Outcome: Failed, isAboutPods: true}
@@ -48,6 +53,15 @@ func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*cor
 	}
 	failure.hasStoppedServing = true
 	return failure
+}
+
+// keepExiting reports whether a pod and its replacements have ended as often as a container may restart. The deployment may be nil.
+func (t *Tracker) keepExiting(d *appsv1.Deployment) bool {
+	if d == nil {
+		return false
+	}
+	replicas := max(ptr.Deref(d.Spec.Replicas, 1), 1)
+	return t.exited.Len() > (maxRestarts-1)*int(replicas)
 }
 
 // crashLoop describes a container that is clearly in a crash loop, or returns "". A container that has never been ready does
@@ -93,9 +107,9 @@ func (t *Tracker) most(d *appsv1.Deployment, pods []*corev1.Pod, meets func(podH
 	return count > 0 && 2*count > ptr.Deref(d.Spec.Replicas, 1)
 }
 
-// hasRepeatedOutages reports whether the pods have had too many outages to pass at the timeout.
+// hasRepeatedOutages reports whether the pods have had too many outages or exits to pass at the timeout.
 func (t *Tracker) hasRepeatedOutages(o observation, pods []*corev1.Pod) bool {
-	return t.most(o.deployment, pods, func(h podHistory) bool { return h.outages >= outagesAtTimeout })
+	return t.exited.Len() >= exitsAtTimeout || t.most(o.deployment, pods, func(h podHistory) bool { return h.outages >= outagesAtTimeout })
 }
 
 // explainTimeout adds the outages and evictions to a verdict that is still pending at the timeout. After repeated outages,
@@ -116,22 +130,7 @@ func (t *Tracker) explainTimeout(v Verdict, o observation, pods []*corev1.Pod) V
 	return v
 }
 
-// countEvictions records the evicted pods of the release. Each eviction begins the period again.
-func (t *Tracker) countEvictions(pods []*corev1.Pod, isFirstRead bool, now time.Time) {
-	for _, pod := range pods {
-		if !isEvicted(pod) || t.histories[pod.UID].isOldEviction || t.evicted.Has(pod.UID) {
-			continue
-		}
-		t.evicted = t.evicted.Union(sets.New(pod.UID))
-		t.lastEviction = strings.TrimRight(fmt.Sprintf("pod %s: %s", pod.Name, pod.Status.Message), ":. ")
-		t.watched.Clear()
-		if !isFirstRead {
-			t.evictedAt = now
-		}
-	}
-}
-
-// interruptions returns the clauses of a message that name the outages of the pods and the evictions, if there were any.
+// interruptions returns the clauses of a message that name the outages, the exits and the evictions of the pods, if there were any.
 func (t *Tracker) interruptions(pods []*corev1.Pod) (text string) {
 	outages := int32(0)
 	for _, pod := range pods {
@@ -141,6 +140,9 @@ func (t *Tracker) interruptions(pods []*corev1.Pod) (text string) {
 		text = "; a pod has lost its readiness or restarted once"
 	} else if outages > 1 {
 		text = fmt.Sprintf("; its pods have lost their readiness or restarted %d times", outages)
+	}
+	if t.exited.Len() > 0 {
+		text += "; " + t.describeExits()
 	}
 	if n := t.evicted.Len(); n == 1 {
 		text += fmt.Sprintf("; a pod was evicted from its node (Evicted, %s)", t.lastEviction)

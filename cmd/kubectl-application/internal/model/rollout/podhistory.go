@@ -30,8 +30,8 @@ type podHistory struct {
 	outages int32
 	// unreadyAt is when the pod lost its readiness. It is zero if the pod is ready, or has restarted since.
 	unreadyAt time.Time
-	// isOldEviction is set if the pod had been evicted long before the wait.
-	isOldEviction bool
+	// hadEndedLongAgo is set if the pod had been evicted, or had exited, long before the wait.
+	hadEndedLongAgo bool
 }
 
 // podHistories has the history of each pod of a Deployment. It is nil before the first observation.
@@ -62,7 +62,7 @@ func (all podHistories) next(pods []corev1.Pod, now time.Time) podHistories {
 
 // initialHistory returns the history of a pod at the first read, when only the node's clock can date its past.
 func initialHistory(pod *corev1.Pod, now time.Time) podHistory {
-	h := podHistory{restartsToReady: -1, isOldEviction: isEvicted(pod) && podhealth.Inspect(pod, now)[0].Summary == ""}
+	h := podHistory{restartsToReady: -1, hadEndedLongAgo: hasEndedLongAgo(pod, now)}
 	if lost := podhealth.UnreadySince(pod); !lost.IsZero() && !hasRestartedSince(pod, lost) {
 		h.unreadyAt = slices.MinFunc([]time.Time{lost.Add(clockSkew), now}, time.Time.Compare)
 	}
@@ -142,11 +142,6 @@ func restartsOf(pod *corev1.Pod) (restarts int32) {
 		restarts += container.RestartCount
 	}
 	return restarts
-}
-
-// isEvicted reports whether the kubelet has evicted a pod. A drain deletes the pod instead.
-func isEvicted(pod *corev1.Pod) bool {
-	return podhealth.HasEnded(pod) && pod.Status.Reason == "Evicted"
 }
 
 // upSince returns since when a ready pod has been ready without a restart.

@@ -25,12 +25,12 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	watched := slices.DeleteFunc(slices.Clone(pods), isUnwatched)
 	if len(watched) == 0 && v.Outcome == Succeeded {
 		// The Deployment may still count pods that are gone.
-		hasLostPods := t.watched != nil || t.evicted.Len() > 0
+		hasLostPods := t.watched != nil || t.hasEndedPods()
 		if hasLostPods && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1)) {
 			return Verdict{Message: "waiting until the missing pods are replaced", isAboutPods: true}
 		}
 		completed := podhealth.RolloutOf(o.deployment).CompletedAt
-		if t.evicted.Len() > 0 {
+		if t.hasEndedPods() {
 			completed = time.Time{} // the replacements are watched too
 		}
 		t.watched = podsOfRollout(pods, completed)
@@ -79,9 +79,9 @@ func (t *Tracker) duringPeriod(success Verdict, o observation, pods []*corev1.Po
 	return success
 }
 
-// allUpSince returns since when all of the pods have been ready without a restart or an eviction, if all are ready.
+// allUpSince returns since when all of the pods have been ready without a restart, and without the end of another pod, if all are ready.
 func (t *Tracker) allUpSince(pods []*corev1.Pod, now time.Time) (since time.Time, areReady bool) {
-	since = t.evictedAt
+	since = t.endedAt
 	for _, pod := range pods {
 		if !t.histories[pod.UID].isReady {
 			return time.Time{}, false

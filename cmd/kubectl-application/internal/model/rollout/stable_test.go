@@ -105,6 +105,31 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			}
 		}
 	}
+	// ends makes the pod the replacement of as many that have ended by an exit at a second of the wait. The changes apply to those pods.
+	ends := func(count int, exitCode int32, second int, changes ...func(*corev1.Pod)) edit {
+		return func(s *state.State) {
+			for n := range count {
+				ended := s.Pods[0].DeepCopy()
+				podstatuses.End(&ended.Status, exitCode, atSecond(second).Time)
+				for _, change := range changes {
+					change(ended)
+				}
+				s.Pods = append(s.Pods, *ended)
+				s.Pods[0].UID = types.UID(fmt.Sprint("replacement-", n))
+			}
+		}
+	}
+	drained := func(pod *corev1.Pod) { pod.DeletionTimestamp = new(atSecond(20)) }
+	preempted := func(pod *corev1.Pod) {
+		pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue})
+	}
+	shutDown := func(pod *corev1.Pod) { pod.Status.Reason = "Terminated" }
+	lostInReboot := func(pod *corev1.Pod) { pod.Status.ContainerStatuses[0].State.Terminated.Reason = "Unknown" }
+	// passesDespite has the reads of a job that passes at its timeout, although three pods were stopped.
+	passesDespite := func(change func(*corev1.Pod)) []read {
+		stopped := ends(3, 137, 40, change)
+		return []read{{0, []edit{ready(0)}, Pending, ""}, {40, []edit{ready(40), stopped}, Pending, ""}, {70, []edit{ready(40), stopped}, Succeeded, ""}}
+	}
 	notReplaced := func(s *state.State) { s.Pods = s.Pods[1:] }
 	lostNode := func(since int) edit {
 		return func(s *state.State) { unready(since)(s); s.Pods[0].Status.ContainerStatuses[0].Ready = true }
@@ -243,6 +268,26 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			{0, []edit{ready(0)}, Pending, ""}, {20, []edit{ready(20), evictions(1)}, Pending, ""}, {40, []edit{ready(40), evictions(2)}, Pending, ""},
 			{70, []edit{ready(40), evictions(2)}, Pending, "2 pods were evicted from their nodes (Evicted, most recently pod web-1: The node was low"},
 		}},
+
+		"one pod that ends": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {25, []edit{ready(25), ends(1, 3, 25)}, Pending, ""}, {85, []edit{ready(25), ends(1, 3, 25)}, Succeeded, ""},
+		}},
+		"one pod that ends, and a timeout": {change: timeout(70), reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {25, []edit{ready(25), ends(1, 3, 25)}, Pending, ""},
+			{70, []edit{ready(25), ends(1, 3, 25)}, Succeeded, "exit code 3"},
+		}},
+		"two pods that end, and a timeout": {change: timeout(70), reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {25, []edit{ready(25), ends(1, 3, 25)}, Pending, ""}, {50, []edit{ready(50), ends(2, 3, 50)}, Pending, ""},
+			{70, []edit{ready(50), ends(2, 3, 50)}, Pending, "2 pods have ended, most recently pod web-1, whose container app exited with exit code 3"},
+		}},
+		"three pods that end with exit code 0": {reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {50, []edit{ready(50), ends(2, 0, 50)}, Pending, ""}, {75, []edit{ready(75), ends(3, 0, 75)}, Failed, "exit code 0"},
+		}},
+		"three pods that ended long before the wait": {reads: []read{{0, []edit{ready(-60), ends(3, 3, -3600)}, Succeeded, ""}}},
+		"drained pods, and a timeout":                {change: timeout(70), reads: passesDespite(drained)},
+		"preempted pods, and a timeout":              {change: timeout(70), reads: passesDespite(preempted)},
+		"nodes that shut down, and a timeout":        {change: timeout(70), reads: passesDespite(shutDown)},
+		"nodes that reboot, and a timeout":           {change: timeout(70), reads: passesDespite(lostInReboot)},
 
 		"a slow liveness probe": {reads: []read{
 			{0, []edit{ready(0), liveness(60)}, Pending, "ready for 2m30s, because the liveness probe of container side"},

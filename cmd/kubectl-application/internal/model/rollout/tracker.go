@@ -33,13 +33,14 @@ type Tracker struct {
 	suspects []*corev1.Pod
 	// startFailure outlasts the pods, for the verdict at zero replicas.
 	startFailure startFailure
-	// watched are the pods that have to stay up. It is nil until the release has rolled out, and empty after an eviction.
+	// watched are the pods that have to stay up. It is nil until the release has rolled out, and empty after a pod has ended.
 	watched sets.Set[types.UID]
-	// evicted are the pods of the release that their nodes have evicted. lastEviction describes the latest one, and evictedAt
-	// is when it was observed, unless that was at the first read.
-	evicted      sets.Set[types.UID]
-	lastEviction string
-	evictedAt    time.Time
+	// evicted are the pods of the release that their nodes have evicted, and exited those that have ended by themselves.
+	// lastEviction and lastExit describe the latest ones.
+	evicted, exited        sets.Set[types.UID]
+	lastEviction, lastExit string
+	// endedAt is when the last of those pods was observed, unless that was at the first read.
+	endedAt time.Time
 	// blocker identifies the generation and reason of a blocking condition, which was first observed at blockedSince.
 	blocker      string
 	blockedSince time.Time
@@ -83,7 +84,7 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 		isFirstRead := t.histories == nil
 		t.restarts = t.restarts.next(s.Pods, now)
 		t.histories = t.histories.next(s.Pods, now)
-		t.countEvictions(pods, isFirstRead, now)
+		t.countEndedPods(pods, isFirstRead, now)
 		o.restart = t.restarts.recent(pods, now)
 	}
 	blocking := ""
