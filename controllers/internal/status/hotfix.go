@@ -47,11 +47,7 @@ func commitToGit(change string) string {
 // hotfixMessage describes conflicts that interactive clients have caused: their effect, the edit that ends them, and the
 // plugin's command.
 func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
-	blocked, subject := "its changes", "Changes"
-	if result.Kind == desired.DeploymentKind.Kind {
-		blocked, subject = "releases", "Releases"
-	}
-
+	inApplication := " in Application " + app.Name
 	conflicts := slices.Clone(result.Conflicts)
 	var steps []string
 	needsEqualValues := false
@@ -60,7 +56,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		case way != "":
 			// The number of the port is the cause, and not its name.
 			conflicts[i].Field, conflicts[i].Against = strings.TrimSuffix(conflict.Field, ".name"), ""
-			steps = append(steps, "either "+way+" or undo the change")
+			steps = append(steps, "either "+way+inApplication+", or undo the change")
 		case conflict.IsRepeated():
 			steps = append(steps, removeDuplicates)
 		case needsRemovedField(result.Intent, conflict):
@@ -72,7 +68,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		case conflict.Against != "": // two different fields exclude each other
 			steps = append(steps, "change one of the two fields")
 		case targetsOwnNumber(app, sources, result, conflict):
-			steps = append(steps, setTargetsByNumber)
+			steps = append(steps, setTargetsByNumber+inApplication)
 		case isTargetPort(conflict):
 			steps = append(steps, "give spec.service and the Service the same targetPort")
 		default:
@@ -82,13 +78,28 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 	edit := hotfixEdit(app, result, firstOf(slices.Compact(steps), maxNamedConflicts), needsEqualValues)
 
 	details := listConflictsWith(result.Intent, conflicts) + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
-	message := fmt.Sprintf("%s was not updated, so %s are blocked: %s", result.Describe(), blocked, details)
+	message := conflictEffect(result) + ": " + details
 	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
 	if !namesOneField || len(message) <= shortMessage {
 		return message
 	}
 	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
-	return fmt.Sprintf("%s of %s are blocked: %s", subject, result.Describe(), details)
+	return fmt.Sprintf("The %s's live value stays, but %s: %s", result.Kind, blockedChanges(result), details)
+}
+
+// conflictEffect begins the message on a conflict. The message is also an Event on the child, where the author of a hotfix reads it.
+func conflictEffect(result *outcome.Result) string {
+	if len(ownership.GroupByField(result.Conflicts)) > 1 {
+		return fmt.Sprintf("The live values of %s stay, but %s", result.Describe(), blockedChanges(result))
+	}
+	return fmt.Sprintf("The live value of %s stays, but %s", result.Describe(), blockedChanges(result))
+}
+
+func blockedChanges(result *outcome.Result) string {
+	if result.Kind == desired.DeploymentKind.Kind {
+		return "releases are blocked"
+	}
+	return "its changes are blocked"
 }
 
 // needsRemovedField reports whether a conflicting field is invalid without a field that has left the spec.
@@ -116,26 +127,30 @@ func partToRemove(intent *ownership.Intent, conflict ownership.Conflict) fieldpa
 func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps []string, needsEqualValues bool) string {
 	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
 	isInGit := isSyncedFromGit(app)
+	editApplication := "edit Application " + app.Name + ": "
 	switch {
 	case isInGit && len(steps) == 0 && needsPolicy:
 		return commitToGit("the live value and hotfixPolicy: Absorb")
 	case isInGit && len(steps) == 0:
 		return commitToGit("the live value")
 	case !isInGit && needsPolicy && isPolicyEnough(app, result):
-		return setAbsorb + ", which replaces the live value unless you copy it first"
+		return editApplication + setAbsorb + ", which replaces the live value unless you copy it first"
 	}
 
+	var edits []string
 	if needsEqualValues {
-		steps = append(steps, "give the spec and the "+result.Kind+" the same value")
+		edits = append(edits, "copy the live value")
 	}
 	if needsPolicy {
-		steps = append(steps, setAbsorb)
+		edits = append(edits, setAbsorb)
 	}
-	edit := strings.Join(steps, ", and ")
 	if isInGit {
-		return sentences(edit, commitToGit("the spec"))
+		return sentences(strings.Join(slices.Concat(steps, edits), ", and "), commitToGit("the spec"))
 	}
-	return edit
+	if len(edits) > 0 {
+		steps = append(steps, editApplication+strings.Join(edits, ", and "))
+	}
+	return strings.Join(steps, ", and ")
 }
 
 // isPolicyEnough reports whether hotfixPolicy Absorb alone ends every conflict, because kubectl shares the fields with the operator.

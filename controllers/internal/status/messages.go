@@ -26,7 +26,8 @@ func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result
 	if len(result.Conflicts) > 0 && areOneTime(result.Conflicts) {
 		return hotfixMessage(app, sources, result)
 	}
-	parts := []string{result.Describe() + " was not updated: " + listConflictsWith(result.Intent, result.Conflicts), advice(sources, result)}
+	effect := conflictEffect(result) + " by a conflict with the spec of Application " + app.Name
+	parts := []string{effect + ": " + listConflictsWith(result.Intent, result.Conflicts), advice(sources, result)}
 	isOwnNumber := func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }
 	if slices.ContainsFunc(firstOf(result.Conflicts, maxConflicts), isOwnNumber) {
 		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)

@@ -104,7 +104,7 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 
 func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 	const (
-		sameValue = "Give the spec and the Deployment the same value"
+		sameValue = "Edit Application web: copy the live value"
 		plugin    = "; or run kubectl application resolve web --namespace=shop"
 		toGit     = " to Git, and do not edit the Application"
 	)
@@ -125,7 +125,7 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: sameValue},
 		{
 			name: "a shared field", conflict: replicasConflict, isShared: true,
-			want: "Set spec.hotfixPolicy to Absorb, which replaces the live value unless you copy it first",
+			want: "Edit Application web: set spec.hotfixPolicy to Absorb, which replaces the live value unless you copy it first",
 		},
 		{
 			name: "a field that k9s shares", conflict: ownership.Conflict{Field: ".spec.replicas", Manager: "k9s", Operation: byUpdate},
@@ -158,7 +158,7 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 			}})
 		}
 		got := conflictMessage(app, desired.SourcesOf(app), child)
-		start := "Deployment web was not updated, so releases are blocked: " + c.conflict.Field + " is owned by "
+		start := "The live value of Deployment web stays, but releases are blocked: " + c.conflict.Field + " is owned by "
 		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, "). "+c.want+plugin) || len(got) > 320 {
 			t.Errorf("%s: got %d characters: %s", c.name, len(got), got)
 		}

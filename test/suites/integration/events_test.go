@@ -42,7 +42,7 @@ var _ = Describe("Events", func() {
 
 		By("checking the output of kubectl describe")
 		Expect(kubectl(ctx, "describe", "applications.application.mycompany.io", web)).To(MatchRegexp(
-			`Warning +FieldConflict .*application-operator +.*Deployment web was not updated`))
+			`Warning +FieldConflict .*application-operator +.*Deployment web stays, but releases are blocked`))
 	})
 
 	It("repeat the API server's warnings about a child, once for each generation", func(ctx SpecContext) {

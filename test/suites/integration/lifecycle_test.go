@@ -179,7 +179,7 @@ var _ = Describe("A conflict", suite.Core, func() {
 		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: ClusterIP}")
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("was not updated"))
+		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("releases are blocked"))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 		waitForQuiet()
 		mark := auditMark()

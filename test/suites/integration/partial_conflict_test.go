@@ -31,9 +31,9 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 			haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)),
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 				ContainSubstring(proxyImage+` is owned by "kubectl-edit" (Update)`),
-				ContainSubstring("Give the spec and the Deployment the same value"),
+				ContainSubstring("The live value of Deployment web stays"),
 				ContainSubstring(affinity+` is owned by "kubectl-patch" (Update)`),
-				ContainSubstring("Give the spec and the Service the same value"))))
+				ContainSubstring("of Service web stay"))))
 		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate),

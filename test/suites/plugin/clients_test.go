@@ -36,7 +36,7 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 		for _, spec := range []string{"{image: a:2}", absorbing("image: a:2")} {
 			givenHandled(ctx, spec)
 			Expect(theContainer(ctx).Image).To(Equal("a:fix"))
-			Expect(syncedMessage(ctx)).To(ContainSubstring("Give the spec and the Deployment the same value"))
+			Expect(syncedMessage(ctx)).To(ContainSubstring("Edit Application web: copy the live value"))
 		}
 		givenSynced(ctx, absorbing("image: a:fix"))
 		expectNextRelease(ctx, "")

@@ -17,7 +17,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
 		Entry("is to commit if Argo CD has applied it", "argocd-controller", "Commit the live value to Git"),
-		Entry("is to edit the spec if Helm has applied it", "helm", "Give the spec and the Deployment the same value"),
+		Entry("is to edit the spec if Helm has applied it", "helm", "Edit Application web: copy the live value"),
 	)
 
 	DescribeTable("names the whole part to remove, and the release then goes out:", func(ctx SpecContext, fields, hotfix, part, removal string) {
@@ -38,6 +38,19 @@ var _ = Describe("The advice on a hotfix", func() {
 			"livenessProbe: {httpGet: {port: 80}}", "livenessProbe: {httpGet: {path: /x}}", "livenessProbe", "livenessProbe: null"),
 		Entry("a patched mount of a volume that has left the spec", "volumes: [{name: data, emptyDir: {}}]",
 			"volumeMounts: [{name: data, mountPath: /data}]", `volumeMounts[mountPath="/data"]`, "volumeMounts: null"),
+	)
+
+	DescribeTable("appears on the Deployment, and says that the hotfix stays", func(ctx SpecContext, manager string) {
+		givenSynced(ctx, "{image: a:1}")
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix", "--field-manager="+manager)
+		Eventually(func() string { return kubectl(ctx, "", "describe", "deployment/web", "--namespace="+namespace).stdout }).Should(And(
+			MatchRegexp(`The live value of Deployment web stays, but releases are blocked.*\.image is owned by "%s"`, manager),
+			ContainSubstring("Application web"),
+			ContainSubstring("kubectl application resolve web"),
+			Not(ContainSubstring("not updated"))))
+	},
+		Entry("after kubectl set image", "kubectl-set"),
+		Entry("after an edit in an unknown dashboard", "console"),
 	)
 
 	It("ends in the command while the pods fail", withControllers, func(ctx SpecContext) {
