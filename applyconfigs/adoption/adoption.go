@@ -94,20 +94,20 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	case Consents(live, app):
 		return Verdict{Adopt, ""}
 	case control == takeover.Foreign:
-		return leave("exists already and is controlled by %s %s, so it is not changed: delete it through its owner, or %s",
+		return leave("exists already and is controlled by %s %s, so it is not changed: %s",
 			owner.Kind, owner.Name, rename)
 	case objection != "" && !hasUsableSelector(asDeployment(live)):
-		return leave(foreign+" It cannot be adopted: %s. To go on, %s, or delete the existing object", objection, rename)
+		return leave(foreign+" It cannot be adopted: %s. To go on, %s", objection, rename)
 	case objection == "" && LooksRestored(live, app):
 		return leave(foreign+" It looks restored from a backup, because it has the operator's labels but no owner: "+
 			"run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",
 			app.Name, app.Namespace, v1alpha1.AnnotationAdopt)
 	case len(requiredFields(asDeployment(live), app)) > 0:
 		return leave(foreign+" To have it adopted, set the Application's %s, and annotate the Deployment with %s=%s. "+
-			"Otherwise %s, or delete the existing object",
+			"Otherwise %s",
 			strings.Join(requiredFields(asDeployment(live), app), " and "), v1alpha1.AnnotationAdopt, app.Name, rename)
 	default:
-		return leave(foreign+" To have it adopted, annotate it with %s=%s. Otherwise %s, or delete the existing object",
+		return leave(foreign+" To have it adopted, annotate it with %s=%s. Otherwise %s",
 			v1alpha1.AnnotationAdopt, app.Name, rename)
 	}
 }

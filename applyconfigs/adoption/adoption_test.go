@@ -42,7 +42,7 @@ func TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt(t *testing.T) {
 		{"no controller, with consent", []func(*appsv1.Deployment){unowned, consenting}, Adopt, ""},
 		{"controlled by an earlier Application with the same name", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, app.Name)}, Wait, "earlier Application"},
 		{"controlled by another Application", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, "other")}, Leave, "controlled by Application other"},
-		{"controlled by an Application of another API group", []func(*appsv1.Deployment){controlledBy("example.com/v1", v1alpha1.Kind, app.Name)}, Leave, "through its owner"},
+		{"controlled by an Application of another API group", []func(*appsv1.Deployment){controlledBy("example.com/v1", v1alpha1.Kind, app.Name)}, Leave, "is controlled by Application web"},
 		{"controlled by another kind", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name)}, Leave, "controlled by Backup"},
 		{"controlled by another kind, with consent", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name), consenting}, Leave, "cannot be adopted: it is already controlled by Backup"},
 	} {
@@ -113,7 +113,7 @@ func TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels(t *testing.T) {
 	}
 }
 
-func TestVerdictBeginsWithTheStepsOfAnAdoptionAndEndsWithDeletion(t *testing.T) {
+func TestVerdictBeginsWithTheStepsOfAnAdoptionAndSuggestsNoDeletion(t *testing.T) {
 	live := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{
 		Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}},
 		Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy"}, {Name: "server"}}}},
@@ -121,7 +121,7 @@ func TestVerdictBeginsWithTheStepsOfAnAdoptionAndEndsWithDeletion(t *testing.T) 
 	live.Name = "web"
 	const want = foreign + ` To have it adopted, set the Application's spec.selector to {"matchLabels":{"app":"web"}} and ` +
 		`spec.containerName to the one of ["proxy" "server"] that runs spec.image, and annotate the Deployment with application.mycompany.io/adopt=web. ` +
-		"Otherwise give the Application another name, or delete the existing object"
+		"Otherwise give the Application another name"
 	if got := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}}).Reason; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
 )
 
 // ClaimsView prints the plans of package claims.
@@ -19,6 +20,7 @@ type ClaimsView interface {
 	Preview(*claims.Plan)
 	PreviewChange(*claims.Plan, *claims.Change)
 	NextSteps(*claims.Plan)
+	FinishAdoptions(namespace string, names ...string)
 	Summary(*claims.Plan) string
 }
 
@@ -73,6 +75,9 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 		w.Println("Done.")
 	}
 	c.view.NextSteps(plan)
+	if takeover.IsUnfinished(plan.State) {
+		c.view.FinishAdoptions(w.client.Namespace, name)
+	}
 	return cmp.Or(err, result)
 }
 
@@ -94,11 +99,15 @@ func (c *Claims) read(ctx context.Context, name string) (*claims.Plan, error) {
 func (c *Claims) RunMany(ctx context.Context, names []string, selector string) error {
 	w := c.writer
 	var jobs []*Job
+	var adopting []string
 	add := func(name string, plan *claims.Plan, err error) {
 		if err != nil {
 			jobs = append(jobs, &Job{Name: name, Err: err})
 			w.Println(name + ": failed: " + err.Error())
 			return
+		}
+		if takeover.IsUnfinished(plan.State) {
+			adopting = append(adopting, name)
 		}
 		jobs = append(jobs, c.job(name, plan))
 		w.Println(name + ": " + c.view.Summary(plan))
@@ -127,7 +136,11 @@ func (c *Claims) RunMany(ctx context.Context, names []string, selector string) e
 	if w.options.IsDryRun() {
 		return w.RunBatch(ctx, jobs, "done", "would change")
 	}
-	return w.RunBatch(ctx, jobs, "done", "changed")
+	err := w.RunBatch(ctx, jobs, "done", "changed")
+	if len(adopting) > 0 && !errors.Is(err, ErrCancelled) {
+		c.view.FinishAdoptions(w.client.Namespace, adopting...)
+	}
+	return err
 }
 
 func (c *Claims) job(name string, plan *claims.Plan) *Job {

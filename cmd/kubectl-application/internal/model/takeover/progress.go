@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -33,6 +34,13 @@ func Children(ctx context.Context, c *kube.Client, application *unstructured.Uns
 // IsAdopted reports whether a child exists and its Application controls it.
 func IsAdopted(child *children.Child) bool {
 	return child.Live != nil && metav1.IsControlledBy(child.Live, child.App)
+}
+
+// IsUnfinished reports whether a child still has the consent annotation, which the last step of an adoption removes.
+func IsUnfinished(s *state.State) bool {
+	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
+		return child.Intent != nil && child.Live != nil && adoption.Consents(child.Live, s.App)
+	})
 }
 
 // WithConsent returns a copy of a live object, which may be nil, with the consent annotation.

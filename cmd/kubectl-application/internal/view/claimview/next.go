@@ -47,6 +47,12 @@ func (p Printer) NextSteps(plan *claims.Plan) {
 	}
 }
 
+// FinishAdoptions prints the command that finishes the adoptions of Applications. A conflict may have stopped an earlier run of it.
+func (p Printer) FinishAdoptions(namespace string, names ...string) {
+	command := p.Factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "adopt"}, names)...)
+	fmt.Fprintf(p.Factory.Out, "The adoption is unfinished, so a release can conflict with the former owners. To finish it:\n  %s\n", command)
+}
+
 // next prints the user's next step after a change.
 func (p Printer) next(plan *claims.Plan, change *claims.Change) {
 	if change.Kept != nil && !change.IsEmpty() {
