@@ -46,7 +46,7 @@ var _ = Describe("After its rollback, the job", withControllers, func() {
 	)
 })
 
-var _ = It("A rollback warns in one line of the ConfigMaps and Secrets that have changed since its revision", withControllers, func(ctx SpecContext) {
+var _ = It("A rollback warns in one line of the ConfigMaps and Secrets that were written since its revision", withControllers, func(ctx SpecContext) {
 	const uses = `envFrom: [{configMapRef: {name: edited}}, {configMapRef: {name: labelled}}, {configMapRef: {name: earlier}},
 		{secretRef: {name: keys, optional: true}}, {secretRef: {name: absent, optional: true}}]}`
 	change := func(object string) { mustKubectl(ctx, "patch", object, `--patch={"data": {"a": "bmV3"}}`) }
@@ -73,7 +73,7 @@ var _ = It("A rollback warns in one line of the ConfigMaps and Secrets that have
 	change("configmap/unused")
 	change("secret/keys")
 	mustKubectl(ctx, "label", "configmap/labelled", "a=b")
-	namesChanges := MatchRegexp(`Warning: .*does not restore.*: ConfigMap edited at \S+Z, Secret keys at \S+Z\. `)
+	namesChanges := MatchRegexp(`Warning: .*does not restore.*were written since.*perhaps only their labels: ConfigMap edited at \S+Z, Secret keys at \S+Z\. `)
 	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(namesChanges)
 	Expect(plugin(ctx, "wait", "web", "--rollback-on-failure", "--timeout=1s").stderr).To(namesChanges)
 })

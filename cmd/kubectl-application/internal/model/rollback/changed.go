@@ -44,7 +44,7 @@ func (p *Plan) warnOfChanges(changes []contentChange) {
 		}
 	}
 	if len(later) > 0 {
-		p.warn("the rollback does not restore these objects, which have changed since revision %d rolled out: %s. "+
+		p.warn("the rollback does not restore these objects, which were written since revision %d rolled out, perhaps only their labels: %s. "+
 			"If its pods need the earlier content, restore that yourself", p.number, strings.Join(later, ", "))
 	}
 }

@@ -8,6 +8,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -22,7 +24,7 @@ type Entry struct {
 	Standing  Standing
 	// IsCurrent is set if the Deployment has the revision's pod template, and IsDeleted if its ReplicaSet is known to be gone.
 	IsCurrent, IsDeleted bool
-	// Command restores the revision. It is empty for the current revision, and for any that Rank does not offer.
+	// Command restores the revision. It is empty for the current revision, for any that Rank does not offer, and during a conflict.
 	Command string
 }
 
@@ -48,10 +50,16 @@ func History(target shell.Target, s *state.State) (entries []Entry) {
 	return entries
 }
 
+// hasBlockingConflict reports whether a conflict keeps a rollback from reaching the Deployment.
+func hasBlockingConflict(app *v1alpha1.Application) bool {
+	isOnDeployment := func(c v1alpha1.FieldConflict) bool { return c.Kind == desired.DeploymentKind.Kind }
+	return !isApplied(app) && slices.ContainsFunc(app.Status.Conflicts, isOnDeployment)
+}
+
 func replicaSetEntries(target shell.Target, s *state.State) (entries []Entry) {
 	current := revision.Current(s.Deployment, s.ReplicaSets)
 	ranked := Rank(s)
-	canRollBack := s.Invalid == nil && s.App.DeletionTimestamp == nil
+	canRollBack := s.Invalid == nil && s.App.DeletionTimestamp == nil && !hasBlockingConflict(s.App)
 	for i := range s.ReplicaSets {
 		rs := &s.ReplicaSets[i]
 		recorded, _ := revision.Recorded(s.App, rs)

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -47,6 +48,13 @@ func TestHistoryOffersARollbackOnlyToRevisionsThatAreNotKnownToFail(t *testing.T
 			"6 current | rolled out | a:6", "5 | not rolled out | a:5", "4 | crashed after its rollout | a:4",
 			"3 | rolled out | a:3" + fmt.Sprintf(command, 3), "2 ReplicaSet deleted | rolled out | a:2",
 			"1 | not known to have worked | a:1" + fmt.Sprintf(command, 1),
+		}},
+		"during a conflict on the Deployment": {func(s *state.State) {
+			s.App.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl"}}
+			meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced).Status = metav1.ConditionFalse
+		}, []string{
+			"6 current | rolled out | a:6", "5 | not rolled out | a:5", "4 | crashed after its rollout | a:4",
+			"3 | rolled out | a:3", "2 ReplicaSet deleted | rolled out | a:2", "1 | not known to have worked | a:1",
 		}},
 		"without the right to list ReplicaSets": {func(s *state.State) { s.ReplicaSets, s.ReplicaSetsErr = nil, errors.New("forbidden") }, []string{
 			"6 | rolled out | a:6", "4 | crashed after its rollout | a:4", "3 | rolled out | a:3", "2 | rolled out | a:2",
