@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -35,16 +36,12 @@ type claimPatch struct {
 
 // sendOrWithhold sends a patch, unless admission denies it or would replace the pods.
 func (s *Set) sendOrWithhold(ctx context.Context, c *child, patch *claimPatch) error {
-	isStored := false
-	if !c.isPatchWithheld { // the verdict on unchanged content stands
-		if err := s.admit(pace.Required, c); err != nil {
-			return err
-		}
-		var err error
-		isStored, err = s.sendIfHarmless(ctx, c, patch)
-		if err != nil && !isRejected(err) {
-			return err
-		}
+	if err := s.admit(pace.Required, c); err != nil {
+		return err
+	}
+	isStored, err := s.sendIfHarmless(ctx, c, patch)
+	if err != nil && !isRejected(err) {
+		return err
 	}
 	if !isStored {
 		patch.content = s.Applier.Digest(c.live)
@@ -77,6 +74,13 @@ func isRejected(err error) bool {
 // sendWithheld sends the withheld patch that a child's plan assumes. If that is denied, it plans the apply again with the live
 // claims. It fails only if those claims conflict.
 func (s *Set) sendWithheld(ctx context.Context, c *child) error {
+	// The patch may replace the pods, so it is not sent for an apply that would be rejected. A conflict is expected without the
+	// patch, and a 400 comes from a webhook that does not support dry runs.
+	_, err := s.Applier.Execute(ctx, c.plan, s.options(ctx, c, tryAdmission))
+	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsBadRequest(err) {
+		return err
+	}
+
 	denial := s.sendClaimPatch(ctx, c, c.mem.withheld)
 	if denial == nil {
 		c.plan.Live = c.live

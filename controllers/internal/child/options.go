@@ -19,7 +19,7 @@ const (
 	// applySpec executes the child's plan, and trySpec is its dry run before another child is written.
 	applySpec purpose = "ApplySpec"
 	trySpec   purpose = "TrySpec"
-	// tryAdmission is the dry run that shows whether admission still mutates the child.
+	// tryAdmission is the dry run that shows whether admission accepts the child, and still mutates it.
 	tryAdmission purpose = "TryAdmission"
 	// pinAutoscaler fixes the count of a retired autoscaler.
 	pinAutoscaler purpose = "PinAutoscaler"

@@ -118,6 +118,20 @@ var _ = Describe("The patch that drops claims", func() {
 		Expect(liveImage(ctx)).To(Equal("a:2"))
 	})
 
+	It("is not sent for a rejected release, if a policy that adds a pod label has delayed it", func(ctx SpecContext) {
+		adoptedByHand.prepare(ctx)
+		addPodLabel(ctx)
+		before := podTemplate(ctx)
+		given(ctx, adoptedByHand.spec("", 1))
+
+		write(ctx, adoptedByHand.spec("nodeSelector: {a: 'not valid'}, ", 1))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid))
+		Expect(podTemplate(ctx)).To(BeComparableTo(before))
+
+		given(ctx, adoptedByHand.spec("", 2))
+		Expect(liveImage(ctx)).To(Equal("a:2"))
+	})
+
 	It("does not drop a new hotfix along with the claims that a policy has delayed", func(ctx SpecContext) {
 		openHotfix.prepare(ctx)
 		addPodLabel(ctx)
