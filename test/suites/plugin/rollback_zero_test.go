@@ -36,6 +36,7 @@ var _ = It("A rollback at zero replicas undoes one release, and does not guess a
 	releaseRevision(ctx, "{image: 'a:4'}")
 	expectRefusal("a:4")
 
+	Expect(plugin(ctx, "rollback", "web", "--yes").stderr).To(MatchRegexp(`revision 7, with image a:3, .* with image a:1\.`))
 	succeeds(ctx, "rollback", "web", "--yes", "--to-revision=7")
 	Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 })

@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -116,19 +117,28 @@ func (r *request) checkSkipped(chosen Ranked) error {
 	if ptr.Deref(s.Deployment.Spec.Replicas, 1) > 0 {
 		return nil
 	}
+	var skipped candidate
 	for i := range s.ReplicaSets {
-		rs := &s.ReplicaSets[i]
-		number := revision.Number(rs)
-		if _, isRecorded := revision.Recorded(s.App, rs); isRecorded || number <= revision.Number(chosen.ReplicaSet) {
+		c := candidate{&s.ReplicaSets[i], revision.Number(&s.ReplicaSets[i])}
+		_, isRecorded := revision.Recorded(s.App, c.replicaSet)
+		if isRecorded || c.number <= max(revision.Number(chosen.ReplicaSet), skipped.number) {
 			continue
 		}
-		if p, err := r.restore(candidate{rs, number}); err == nil && len(p.Steps) == 0 {
+		if p, err := r.restore(c); err == nil && len(p.Steps) == 0 {
 			continue // this is the release to undo
 		}
-		return fmt.Errorf("cannot roll back Application %s: its Deployment is scaled to zero, so it is not known whether revision %d has worked. "+
-			"To choose a revision with --to-revision, list them:\n  %s", s.App.Name, number, HistoryCommand(r.target, s.App.Name))
+		skipped = c
 	}
-	return nil
+	if skipped.replicaSet == nil {
+		return nil
+	}
+
+	describe := func(c candidate) string {
+		return fmt.Sprintf("revision %d, with image %s", c.number, printable.Text(revision.Image(s.App, c.replicaSet)))
+	}
+	return fmt.Errorf("cannot roll back Application %s: its Deployment is scaled to zero, so it is not known whether the previous release, %s, has worked. "+
+		"The last one in the history is %s. Choose a revision with --to-revision. To list them all:\n  %s",
+		s.App.Name, describe(skipped), describe(candidate{chosen.ReplicaSet, chosen.Number}), HistoryCommand(r.target, s.App.Name))
 }
 
 // isApplied reports whether the operator has applied the current generation.
