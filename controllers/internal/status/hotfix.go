@@ -47,7 +47,6 @@ func commitToGit(change string) string {
 // hotfixMessage describes conflicts that interactive clients have caused: their effect, the edit that ends them, and the
 // plugin's command.
 func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
-	inApplication := " in Application " + app.Name
 	conflicts := slices.Clone(result.Conflicts)
 	var steps []string
 	needsEqualValues := false
@@ -56,7 +55,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		case way != "":
 			// The number of the port is the cause, and not its name.
 			conflicts[i].Field, conflicts[i].Against = strings.TrimSuffix(conflict.Field, ".name"), ""
-			steps = append(steps, "either "+way+inApplication+", or undo the change")
+			steps = append(steps, "either "+way+inApplication(app)+", or undo the change")
 		case conflict.IsRepeated():
 			steps = append(steps, removeDuplicates)
 		case needsRemovedField(result.Intent, conflict):
@@ -68,7 +67,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		case conflict.Against != "": // two different fields exclude each other
 			steps = append(steps, "change one of the two fields")
 		case targetsOwnNumber(app, sources, result, conflict):
-			steps = append(steps, setTargetsByNumber+inApplication)
+			steps = append(steps, setTargetsByNumber+inApplication(app))
 		case isTargetPort(conflict):
 			steps = append(steps, "give spec.service and the Service the same targetPort")
 		default:
@@ -79,8 +78,8 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 
 	details := listConflictsWith(result.Intent, conflicts) + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
 	message := conflictEffect(result) + ": " + details
-	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
-	if !namesOneField || len(message) <= shortMessage {
+	isOrdinary := len(conflicts) == 1 && len(steps) == 0
+	if !isOrdinary || len(message) <= shortMessage {
 		return message
 	}
 	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
@@ -147,11 +146,17 @@ func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps []strin
 	if isInGit {
 		return sentences(strings.Join(slices.Concat(steps, edits), ", and "), commitToGit("the spec"))
 	}
-	if len(edits) > 0 {
-		steps = append(steps, editApplication+strings.Join(edits, ", and "))
+	if len(steps) == 0 {
+		return editApplication + strings.Join(edits, ", and ")
 	}
-	return strings.Join(steps, ", and ")
+	edit := strings.Join(slices.Concat(steps, edits), ", and ")
+	if len(edits) > 0 && !strings.Contains(edit, inApplication(app)) {
+		edit += inApplication(app)
+	}
+	return edit
 }
+
+func inApplication(app *v1alpha1.Application) string { return " in Application " + app.Name }
 
 // isPolicyEnough reports whether hotfixPolicy Absorb alone ends every conflict, because kubectl shares the fields with the operator.
 func isPolicyEnough(app *v1alpha1.Application, result *outcome.Result) bool {
