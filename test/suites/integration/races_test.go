@@ -120,7 +120,9 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		Expect(err).NotTo(HaveOccurred())
 		var responses []string
 		for _, request := range requests {
-			responses = append(responses, fmt.Sprint(request.Verb, " ", request.Code()))
+			if !request.DryRun() {
+				responses = append(responses, fmt.Sprint(request.Verb, " ", request.Code()))
+			}
 		}
 		Expect(strings.Join(responses, ", ")).To(ContainSubstring(strings.Repeat("patch 409, get 200, ", 3) + "patch 200"))
 	},
