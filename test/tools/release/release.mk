@@ -20,7 +20,7 @@ image: ## Build the operator's image as IMAGE:VERSION for PLATFORMS with docker 
 		$(if $(COMMIT),--build-arg COMMIT=$(COMMIT)) --tag $(IMAGE):$(or $(VERSION),latest) $(IMAGE_FLAGS) .
 
 .PHONY: release
-release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and checksums of VERSION=v1.2.3 to dist
+release: $(TOOLS)/kustomize ## Write install.yaml, chart, schema, plugin, SBOM and checksums of VERSION=v1.2.3 to dist
 	$(GO) run ./test/tools/release/artifacts --version=$(VERSION) --commit=$(COMMIT) --date=$(shell TZ=UTC git show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd 2>/dev/null) \
 		--image=$(IMAGE) --plugin=$(wildcard cmd/kubectl-application)
 

@@ -1,5 +1,5 @@
-// Command release builds all release artifacts except the image: install.yaml, the Helm chart, an archive of the kubectl
-// plugin for each platform, an SBOM, and their checksums. The output is reproducible.
+// Command release builds all release artifacts except the image: install.yaml, the Helm chart, the JSON schema, an archive of the
+// kubectl plugin for each platform, an SBOM, and their checksums. The output is reproducible.
 package main
 
 import (
@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/version"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
 func main() {
@@ -71,6 +73,9 @@ func (r *release) make(ctx context.Context, out io.Writer) error {
 	}
 	if err := r.chart(); err != nil {
 		return fmt.Errorf("packing the chart: %w", err)
+	}
+	if err := os.CopyFS(r.output, os.DirFS(filepath.Join(r.deploy, "..", "schema", v1alpha1.GroupName))); err != nil {
+		return fmt.Errorf("copying the JSON schema: %w", err)
 	}
 	if err := r.sbom(ctx); err != nil {
 		return fmt.Errorf("making the SBOM: %w", err)

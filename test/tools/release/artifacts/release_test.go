@@ -68,7 +68,7 @@ func TestReleaseWritesAllArtifactsAndTheirChecksums(t *testing.T) {
 	}
 	var sums strings.Builder
 	for _, name := range []string{
-		"application-operator-1.2.3.tgz", "install.yaml",
+		"application-operator-1.2.3.tgz", "application_v1alpha1.json", "install.yaml",
 		"kubectl-application_v1.2.3_darwin_amd64.tar.gz", "kubectl-application_v1.2.3_darwin_arm64.tar.gz",
 		"kubectl-application_v1.2.3_linux_amd64.tar.gz", "kubectl-application_v1.2.3_linux_arm64.tar.gz",
 		"kubectl-application_v1.2.3_windows_amd64.zip", "kubectl-application_v1.2.3_windows_arm64.zip", "sbom.spdx.json",
