@@ -1,7 +1,8 @@
 // Package application tests the operator's use of Server-Side Apply on a real API server. This file needs no other test
-// code, so it can be copied whole. In another module, set the constant checkout and the shell variable CHECKOUT to the
-// path of the operator's repository, and run:
+// code, so it can be copied whole. In its new directory, set the constant checkout and the shell variable CHECKOUT to the
+// path of the operator's repository, and run these commands. Omit the first one in an existing module.
 //
+//	go mod init example.com/conflicts
 //	go mod edit -require=mycompany.io/application-operator@v0.0.0 -replace=mycompany.io/application-operator="$CHECKOUT"
 //	go mod tidy
 //

@@ -54,6 +54,7 @@ var _ = Describe("The manual's recipes", Label(onSite), func() {
 			check(ctx, together.withPods(ctx))
 		}
 		expectSpreadAfterReleases(ctx, results["Scheduling"])
+		expectReleaseBesideFullNode(ctx, results["Scheduling"])
 	})
 })
 
@@ -63,20 +64,34 @@ func expectSpreadAfterReleases(ctx context.Context, r recipeResult) {
 	Expect(r.run(ctx, "kubectl label nodes node-3 pool=web")).To(Succeed())
 	for _, tag := range []string{"1.29", "1.30", "1.31", "1.30"} {
 		By("releasing three spread replicas with the tag " + tag)
-		Expect(r.run(ctx, "sed 's/replicas: 2/replicas: 3/; s/:1.29/:"+tag+"/' app.yaml | kubectl apply -f -")).To(Succeed())
-		pods := &corev1.PodList{}
-		isReleased := And(HaveField("Spec.Containers", HaveEach(HaveField("Image", HaveSuffix(tag)))), HaveField("Status.Phase", corev1.PodRunning))
-		Eventually(ctx, func(ctx context.Context) ([]corev1.Pod, error) {
-			err := r.Client.List(ctx, pods, client.InNamespace(r.namespace))
-			return pods.Items, err
-		}).Should(And(HaveLen(3), HaveEach(isReleased)))
-
-		var nodes []string
-		for _, pod := range pods.Items {
-			nodes = append(nodes, pod.Spec.NodeName)
-		}
-		Expect(nodes).To(ConsistOf("node-1", "node-2", "node-3"))
+		Expect(releaseThreeReplicas(ctx, r, tag)).To(ConsistOf("node-1", "node-2", "node-3"))
 	}
+}
+
+// expectReleaseBesideFullNode checks that a release finishes although one of the three nodes has no room.
+func expectReleaseBesideFullNode(ctx context.Context, r recipeResult) {
+	GinkgoHelper()
+	By("releasing beside a full node")
+	const noRoom = `{"status": {"allocatable": {"pods": "0"}}}`
+	Expect(r.run(ctx, "kubectl patch node/node-3 --subresource=status --patch='"+noRoom+"'")).To(Succeed())
+	Expect(releaseThreeReplicas(ctx, r, "1.32")).To(And(ContainElements("node-1", "node-2"), Not(ContainElement("node-3"))))
+}
+
+// releaseThreeReplicas releases a tag, and returns the nodes of its pods once only those run.
+func releaseThreeReplicas(ctx context.Context, r recipeResult, tag string) (nodes []string) {
+	GinkgoHelper()
+	Expect(r.run(ctx, "sed 's/replicas: 2/replicas: 3/; s/:1.29/:"+tag+"/' app.yaml | kubectl apply -f -")).To(Succeed())
+	pods := &corev1.PodList{}
+	isReleased := And(HaveField("Spec.Containers", HaveEach(HaveField("Image", HaveSuffix(tag)))), HaveField("Status.Phase", corev1.PodRunning))
+	Eventually(ctx, func(ctx context.Context) ([]corev1.Pod, error) {
+		err := r.Client.List(ctx, pods, client.InNamespace(r.namespace))
+		return pods.Items, err
+	}).Should(And(HaveLen(3), HaveEach(isReleased)))
+
+	for _, pod := range pods.Items {
+		nodes = append(nodes, pod.Spec.NodeName)
+	}
+	return nodes
 }
 
 // recipeChecks has the expected effect of each recipe, by its title.

@@ -60,7 +60,7 @@ var _ = Describe("A null in the spec", func() {
 	It("is rejected for replicas in a server-side apply, because of the scale subresource", func(ctx SpecContext) {
 		_, err := env.Kubectl(ctx, "apply", "--namespace="+namespace, "--server-side", "--filename="+writeFile(specManifest("image: a\n  replicas:")))
 		Expect(err).To(MatchError(ContainSubstring(".spec.replicas")),
-			"if the API server now accepts null replicas, remove this test and the exception in apis/README.md")
+			"if the API server now accepts null replicas, remove this test")
 	})
 })
 

@@ -93,6 +93,7 @@ var _ = It("A passing job names the hotfix that its release has removed, and the
 
 var _ = It("The manual's pipeline for kubectl passes a good release, and fails others with their cause", withControllers, func(ctx SpecContext) {
 	script := `kubectl() { command kubectl --namespace=` + namespace + ` "$@"; }` + "\n" + manualScript("### Without the plugin")
+	script = strings.Replace(script, "--timeout=10s", "--timeout=3s", 1)
 	Expect(runWithFile(ctx, script, "{image: a:1}").code).To(BeZero())
 	Expect(theDeployment(ctx).Status.AvailableReplicas).To(BeEquivalentTo(1))
 
@@ -104,7 +105,19 @@ var _ = It("The manual's pipeline for kubectl passes a good release, and fails o
 		Expect(r.stdout).To(ContainSubstring(cause))
 	}
 	expectFailure("--timeout=1m", "{image: a:2, volumeMounts: [{name: dta, mountPath: /data}]}", "mounts the volume dta")
-	expectFailure("--timeout=15m", "{image: '"+unpullableImage+"'}", "Deployment web")
+
+	By("failing a bad tag at its progress deadline, and passing a new and the earlier release straight after it")
+	withDeadline := func(image string) string { return "{image: '" + image + "', progressDeadlineSeconds: 5}" }
+	limited := strings.Replace(script, "--timeout=15m", "--timeout=1m", 1)
+	for range 2 {
+		bad := runWithFile(ctx, limited, withDeadline(unpullableImage))
+		Expect(bad.code).To(Equal(1))
+		Expect(bad.stdout).To(And(ContainSubstring("Waiting for deployment"), ContainSubstring("Deployment web")))
+		Expect(bad.stderr).To(ContainSubstring("exceeded its progress deadline"))
+		Expect(runWithFile(ctx, limited, withDeadline("a:2")).code).To(BeZero())
+		Expect(theContainer(ctx).Image).To(Equal("a:2"))
+	}
+
 	mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix")
 	expectFailure("--timeout=1m", "{image: a:3}", `is owned by "kubectl-set"`)
 })

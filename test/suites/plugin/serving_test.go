@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -11,6 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/manual"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 func statusText(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }
@@ -63,6 +66,23 @@ var _ = Describe("When an Application serves no traffic, the status command", wi
 	})
 })
 
+// restore creates an object in the spec's namespace as Velero does: without its owner references.
+func restore(ctx context.Context, object client.Object, keepsManagedFields bool) {
+	GinkgoHelper()
+	managed := object.GetManagedFields()
+	object.SetNamespace(namespace)
+	object.SetUID("")
+	object.SetResourceVersion("")
+	object.SetOwnerReferences(nil)
+	object.SetManagedFields(nil)
+	Expect(env.Client.Create(ctx, object, client.FieldOwner("restore"))).To(Succeed())
+	if keepsManagedFields {
+		created := object.DeepCopyObject().(client.Object)
+		object.SetManagedFields(managed)
+		Expect(env.Client.Patch(ctx, object, client.MergeFrom(created), client.FieldOwner("restore"))).To(Succeed())
+	}
+}
+
 var _ = Describe("A restore from a backup while the operator runs", withControllers, func() {
 	DescribeTable("keeps all pods, and the next spec change rolls out after one printed adoption command", func(ctx SpecContext, keepsManagedFields bool) {
 		const rest = "port: 80, expose: ClusterIP"
@@ -76,33 +96,18 @@ var _ = Describe("A restore from a backup while the operator runs", withControll
 		var err error
 		namespace, err = env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		restore := func(object client.Object) {
-			GinkgoHelper()
-			managed := object.GetManagedFields()
-			object.SetNamespace(namespace)
-			object.SetUID("")
-			object.SetResourceVersion("")
-			object.SetOwnerReferences(nil)
-			object.SetManagedFields(nil)
-			Expect(env.Client.Create(ctx, object, client.FieldOwner("restore"))).To(Succeed())
-			if keepsManagedFields {
-				created := object.DeepCopyObject().(client.Object)
-				object.SetManagedFields(managed)
-				Expect(env.Client.Patch(ctx, object, client.MergeFrom(created), client.FieldOwner("restore"))).To(Succeed())
-			}
-		}
-		restore(&replicaSets.Items[0])
+		restore(ctx, &replicaSets.Items[0], keepsManagedFields)
 		Eventually(ctx, podUIDs).Should(HaveLen(5))
 		pods := podUIDs(ctx)
 		service.Spec.ClusterIP, service.Spec.ClusterIPs = "", nil
-		restore(service)
+		restore(ctx, service, keepsManagedFields)
 		applySpec(ctx, `{image: "a:1", `+rest+`}`)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		Expect(syncedMessage(ctx)).To(And(ContainSubstring("looks restored"), Not(ContainSubstring("delete it"))))
 		early := plugin(ctx, "adopt", "--all", "--yes")
 		Expect(early.code).To(Equal(1))
 		Expect(early.stdout).To(ContainSubstring("restore deployment/web first"))
-		restore(deployment)
+		restore(ctx, deployment, keepsManagedFields)
 
 		Expect(nextCommand(ctx)).To(HavePrefix("kubectl application adopt web"))
 		Expect(succeeds(ctx, "adopt", "--all", "--yes")).To(HaveSuffix("Total: 1 adopted, 0 unchanged, 0 failed.\n"))
@@ -115,4 +120,30 @@ var _ = Describe("A restore from a backup while the operator runs", withControll
 		Entry("if the backup has managedFields", true),
 		Entry("if the backup has no managedFields", false),
 	)
+
+	It("keeps the count of a workload without a Service in the manual's order, and loses it in Velero's default order", func(ctx SpecContext) {
+		const page = "deploy/docs/backup-and-restore.md"
+		givenSynced(ctx, "{image: a:1}")
+		scale(ctx, "keda", 5)
+		backup := theDeployment(ctx)
+		removeEverything(ctx)
+
+		By("restoring the Application first")
+		namespace = suite.CreateNamespace(ctx, env)
+		givenSynced(ctx, "{image: a:1}")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)))
+		removeEverything(ctx)
+
+		By("restoring the Deployment first")
+		namespace = suite.CreateNamespace(ctx, env)
+		restore(ctx, backup, true)
+		givenHandled(ctx, "{image: a:1}")
+		adopt, err := manual.Script(page, "# Backup and restore")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(paste(ctx, strings.Replace(adopt, "shop", namespace, 1)).code).To(BeZero())
+
+		givenSynced(ctx, "{image: a:2}")
+		awaitServing(ctx, "a:2")
+		Expect(theDeployment(ctx).Status.AvailableReplicas).To(BeEquivalentTo(5))
+	})
 })

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/faultproxy"
+	"mycompany.io/application-operator/test/support/manual"
 	"mycompany.io/application-operator/test/support/podlives"
 )
 
@@ -32,11 +32,9 @@ func runManualJob(ctx context.Context, spec string) result {
 // manualScript returns the first shell block below a heading of the page on releases.
 func manualScript(heading string) string {
 	GinkgoHelper()
-	page, err := os.ReadFile("../../../deploy/docs/release.md")
+	script, err := manual.Script("deploy/docs/release.md", heading)
 	Expect(err).NotTo(HaveOccurred())
-	block := regexp.MustCompile("(?s)" + heading + ".*?```sh\n(.*?)```").FindSubmatch(page)
-	Expect(block).To(HaveLen(2))
-	return strings.TrimSpace(string(block[1]))
+	return script
 }
 
 // runWithFile runs a script in a directory whose app.yaml has the spec.

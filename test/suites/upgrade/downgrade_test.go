@@ -54,10 +54,10 @@ var _ = Describe("After a downgrade to an operator without optional children,", 
 	})
 })
 
-// documentedDeletion returns the command with which the downgrade page deletes an Application.
+// documentedDeletion returns the command with which the changelog's steps for a downgrade delete an Application.
 func documentedDeletion() string {
 	GinkgoHelper()
-	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "downgrade.md"))
+	page, err := os.ReadFile(filepath.Join(repository, "deploy", "CHANGELOG.md"))
 	Expect(err).NotTo(HaveOccurred())
 	found := regexp.MustCompile(`(?m)^ *kubectl delete .*$`).FindAllString(string(page), -1)
 	Expect(found).To(HaveLen(1))

@@ -23,6 +23,7 @@ var root = filepath.Join("..", "..", "..")
 var (
 	consoleBlock = regexp.MustCompile("(?s)```console\n(.*?)```")
 	yamlBlock    = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+	shellBlock   = regexp.MustCompile("(?s)```sh\n(.*?)```")
 	nextHeading  = regexp.MustCompile(`(?m)^##+ `)
 )
 
@@ -54,6 +55,19 @@ func Manifest(page, heading string) (string, error) {
 		return "", fmt.Errorf("%s has no YAML block under the heading %q", page, heading)
 	}
 	return block[1], nil
+}
+
+// Script returns the first shell block of a section. Its arguments are those of Commands.
+func Script(page, heading string) (string, error) {
+	section, err := readSection(page, heading)
+	if err != nil {
+		return "", err
+	}
+	block := shellBlock.FindStringSubmatch(section)
+	if block == nil {
+		return "", fmt.Errorf("%s has no shell block under the heading %q", page, heading)
+	}
+	return strings.TrimSpace(block[1]), nil
 }
 
 func readSection(page, heading string) (string, error) {

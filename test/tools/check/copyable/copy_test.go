@@ -34,7 +34,7 @@ func TestACopyOfTheConflictTestPassesTwiceAfterTheStepsOfItsHeader(t *testing.T)
 	g.Expect(os.WriteFile(filepath.Join(module, "conflict_test.go"), []byte(copied), 0o600)).To(Succeed())
 
 	// The known checksums save the requests to the checksum database.
-	commands := []string{"go mod init example.com/copy", `cp "$CHECKOUT/go.sum" .`}
+	commands := []string{`cp "$CHECKOUT/go.sum" .`}
 	for _, step := range regexp.MustCompile(`(?m)^//\t(go .*)$`).FindAllStringSubmatch(copied, -1) {
 		commands = append(commands, step[1])
 	}
