@@ -107,9 +107,12 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return r.finalize(ctx, writeCtx, app, mem)
 	}
 
-	// Rule 1: the desired state has only the fields that the operator owns.
-	want, proceed, err := r.prepare(ctx, writeCtx, app, mem)
-	if !proceed {
+	// Rule 1: build apply configurations with only the fields that the operator owns. The builders are in applyconfigs/desired.
+	want, err := r.Intents.Build(app)
+	if err != nil {
+		return err
+	}
+	if proceed, err := r.prepareWrites(ctx, writeCtx, app, want, mem); !proceed {
 		return err
 	}
 
@@ -123,30 +126,24 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	return r.applyStatus(ctx, writeCtx, app, mem, children)
 }
 
-// prepare returns the desired state, which builds each apply configuration on demand, with only the fields that the operator owns.
-// The builders are in applyconfigs/desired, in deployment.go, service.go and one file for each optional child.
-//
+// prepareWrites waits for the turn of a large spec, restores the write budgets after a spec change, and sets the finalizer.
 // If no child may be written, proceed is false, and the status or the error says why.
-func (r *Reconciler) prepare(ctx, writeCtx context.Context, app *v1alpha1.Application, mem *memory) (want *child.Desired, proceed bool, err error) {
-	want, err = r.Intents.Build(app)
-	if err != nil {
-		return nil, false, err
-	}
+func (r *Reconciler) prepareWrites(ctx, writeCtx context.Context, app *v1alpha1.Application, want *child.Desired, mem *memory) (proceed bool, err error) {
 	if want.IsLarge() {
 		if err := r.Turns.TakeLarge(client.ObjectKeyFromObject(app)); err != nil {
-			return nil, false, err
+			return false, err
 		}
 	}
+	mem.fill(r.WriteBudget, want.Spec())
 
 	// Set the finalizer before any child exists that it has to protect.
-	mem.fill(r.WriteBudget, want.Spec())
 	if failed := r.syncFinalizer(writeCtx, app, mem); failed != nil {
-		return nil, false, r.reportFailure(ctx, app, mem, failed)
+		return false, r.reportFailure(ctx, app, mem, failed)
 	}
 	if cause := stored.Unread(app); cause != "" { // children built from a part of the spec would lose fields
-		return nil, false, r.Reporter.ReportUnread(ctx, app, &mem.reported, cause)
+		return false, r.Reporter.ReportUnread(ctx, app, &mem.reported, cause)
 	}
-	return want, true, nil
+	return true, nil
 }
 
 // applyStatus applies the status as the field manager "application-operator-status". The status shows each conflict with

@@ -34,12 +34,16 @@ type Intents struct {
 	ServiceAccount types.NamespacedName
 }
 
-func (i *Intents) compute(app *v1alpha1.Application) (map[desired.ID]*ownership.Intent, error) {
-	intents, err := desired.Build(i.Types, app)
-	if err != nil {
-		return nil, err
-	}
-	return intents, desired.CheckServiceAccount(app, intents[desired.DeploymentID], i.ServiceAccount)
+// Build is the first stage. It returns the desired state of an Application's children: the apply configurations of
+// [desired.Build], with only the fields that the operator owns. They are computed when a later stage first needs them.
+func (i *Intents) Build(app *v1alpha1.Application) (*Desired, error) {
+	return newDesired(app, func() (map[desired.ID]*ownership.Intent, error) {
+		intents, err := desired.Build(i.Types, app)
+		if err != nil {
+			return nil, err
+		}
+		return intents, desired.CheckServiceAccount(app, intents[desired.DeploymentID], i.ServiceAccount)
+	})
 }
 
 // Desired is the desired state of the children of one Application.
@@ -51,9 +55,8 @@ type Desired struct {
 	intents func() (map[desired.ID]*ownership.Intent, error)
 }
 
-// Build is the first stage. It returns the desired state of an Application's children: apply configurations with only
-// the fields that the operator owns. They are computed when a later stage first needs them.
-func (i *Intents) Build(app *v1alpha1.Application) (*Desired, error) {
+// newDesired computes the digests of the spec, and defers the call of build.
+func newDesired(app *v1alpha1.Application, build func() (map[desired.ID]*ownership.Intent, error)) (*Desired, error) {
 	spec := app.Spec
 	spec.Replicas, spec.Paused = nil, false
 	// status.mutationDigest stores this digest, so its input must stay the same across releases.
@@ -70,7 +73,7 @@ func (i *Intents) Build(app *v1alpha1.Application) (*Desired, error) {
 		spec:     sha256.Sum256(strconv.AppendInt(unscaled[:], int64(ptr.Deref(app.Spec.Replicas, -1)), 10)),
 		unscaled: unscaled,
 		large:    len(encoded) > largeSpec,
-		intents:  sync.OnceValues(func() (map[desired.ID]*ownership.Intent, error) { return i.compute(app) }),
+		intents:  sync.OnceValues(build),
 	}, nil
 }
 
