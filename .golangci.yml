@@ -401,7 +401,7 @@ linters:
         linters: [forbidigo]
         text: "only package write"
       # These modules need replace directives, because upstream requires its own libraries at v0.0.0. They are never imported.
-      - path: ^test/(bench|suites/(browser|gitops|oracle)|tools/(dev/controlplane|release/image))/go\.mod$
+      - path: ^test/(suites/(browser|gitops)|tools/(dev/controlplane|release/image))/go\.mod$
         linters: [gomoddirectives]
       # The example uses this module from the checkout.
       - path: ^applyconfigs/ssa/example/go\.mod$

@@ -88,7 +88,7 @@ fmt: $(TOOLS)/golangci-lint ## Format the Go code
 
 .PHONY: tidy
 tidy: ## Tidy go.mod and go.sum of every module, and align the versions of shared dependencies
-	@GO='$(GO)' test/tools/check/verify/align.sh $(ALIGNED)
+	@GO='$(GO)' test/tools/check/verify/align.sh $(CODE)
 	@for module in $(MODULES); do $(GO) -C $$module mod tidy || exit; done
 
 .PHONY: lint

@@ -1,20 +1,17 @@
 version: 2
 updates:
-# The modules in ALIGNED (test/tools/settings.mk). verify-tidy requires them to agree on each version, so one pull request
+# The modules in CODE (test/tools/settings.mk). verify-tidy requires them to agree on each version, so one pull request
 # updates them all. Dependabot would time out on their indirect dependencies, so it checks only the direct ones, and the
 # pinned tools, which go.mod also marks as indirect.
 - package-ecosystem: gomod
   directories:
   - /
   - /applyconfigs/ssa/example
-  - /test/bench
   - /test/suites/browser
   - /test/suites/gitops
   - /test/suites/monitoring
-  - /test/suites/oracle
   - /test/tools/dev/controlplane
   - /test/tools/pinned
-  - /test/tools/pinned/helm
   - /test/tools/release/image
   schedule:
     interval: weekly
@@ -23,8 +20,6 @@ updates:
   - dependency-name: github.com/go-gremlins/gremlins
     dependency-type: all
   - dependency-name: github.com/prometheus/prometheus
-    dependency-type: all
-  - dependency-name: helm.sh/helm/v4
     dependency-type: all
   - dependency-name: k8s.io/code-generator
     dependency-type: all

@@ -55,11 +55,9 @@ EXAMPLE := applyconfigs/ssa/example
 # The directories of all Go modules.
 MODULES := $(patsubst %/,%,$(dir ./go.mod $(sort $(shell find $(EXAMPLE) test -name testdata -prune -o -name go.mod -print))))
 CHECKERS := $(addprefix test/tools/pinned/,lint actionlint govulncheck)
-# The modules that contain code. The others only pin a checker or Helm.
-CODE := $(filter-out $(CHECKERS) test/tools/pinned/helm,$(MODULES))
-# These modules require the same version of each dependency, so that it is compiled once. The checkers share no large
-# library with them.
-ALIGNED := $(filter-out $(CHECKERS),$(MODULES))
+# The modules that contain code. They require the same version of each dependency, so that it is compiled once. The others
+# only pin a checker, and share no large library with them.
+CODE := $(filter-out $(CHECKERS),$(MODULES))
 
 # $(call given,NAME) is not empty if the variable NAME was set on the command line.
 given = $(filter command,$(origin $(1)))

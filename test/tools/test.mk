@@ -48,7 +48,7 @@ CONCURRENT := controllers controllers/internal/metrics controllers/internal/queu
 UNIT_TOOLS := test/tools/check/crdcompat test/tools/generate/crdreference test/tools/generate/chart
 
 # The modules in test whose tests need no API server.
-UNIT_MODULES := test/bench test/tools/dev/controlplane test/tools/pinned
+UNIT_MODULES := test/tools/dev/controlplane test/tools/pinned
 
 # $(call any-of,WORDS) is a regular expression that matches each of the words.
 any-of = ($(subst $(space),|,$(strip $(1))))
@@ -90,15 +90,16 @@ $(SUITES:%=story-%): story-%: $(ASSETS) $(TOOLS)/ginkgo
 	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(if $(word 2,$(STORIES)),,--fail-on-empty) $(label-filter) $(SUITE_FLAGS) test/suites/$*/$*.test
 
 # test-programs tests the rest of test/. Go caches the results of the root module's packages until a file that they read
-# changes, including the control plane. The separate modules are linked like the suites, and always run. The oracle is
-# verbose, so that it reports a program that passed only at a later attempt.
+# changes, including the control plane. The separate modules are linked like the suites, and always run. So does the oracle,
+# which is verbose so that it reports a program that passed only at a later attempt.
 PROGRAM_MODULES := $(filter-out . $(EXAMPLE) $(UNIT_MODULES),$(CODE))
 # $(call program-tests,EXCEPTIONS) runs them, except for the packages that match one of the regular expressions.
 define program-tests
-	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/$(call any-of,$(SUITES:%=test/suites/%) $(UNIT_TOOLS) $(1))$$'))
+	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/$(call any-of,$(SUITES:%=test/suites/%) test/suites/oracle $(UNIT_TOOLS) $(1))$$'))
+	$(call go-test,,-count=1 -v ./test/suites/oracle)
 	@for module in $(PROGRAM_MODULES); do for package in $(call tested-packages,$$module); do \
 		name=$${package##*/} && echo "testing $$package" && $(GO) -C "$$package" test -c $(BUILD_TESTS) -o "$$name.test" . && \
-		(cd "$$package" && "./$$name.test" -test.timeout=$(TEST_TIMEOUT) $$([ "$$name" != oracle ] || echo -test.v)) || exit; \
+		(cd "$$package" && "./$$name.test" -test.timeout=$(TEST_TIMEOUT)) || exit; \
 	done; done
 endef
 
@@ -159,7 +160,7 @@ test-again: controlplane ## Run `make test` and `make test-slow` RUNS (10) times
 .PHONY: test-oracle
 test-oracle: $(ASSETS) ## Run ORACLE_PROGRAMS (500) random programs of ORACLE_STEPS (30) steps against a real API server; takes up to an hour
 	ORACLE_PROGRAMS=$(or $(ORACLE_PROGRAMS),500) ORACLE_STEPS=$(or $(ORACLE_STEPS),30) \
-		$(call with-c,$(RACE)) $(GO) -C test/suites/oracle test $(RACE) -count=1 -timeout 12h -v $(TEST_FLAGS) ./...
+		$(call with-c,$(RACE)) $(GO) test $(RACE) -count=1 -timeout 12h -v $(TEST_FLAGS) ./test/suites/oracle
 
 .PHONY: test-conflicts
 test-conflicts: $(ASSETS) ## Compare the plugin's predictions with CONFLICTS_SEEDS (500) random upgrades by Helm and Flux; takes a few minutes
@@ -186,8 +187,8 @@ fuzz: ## Run the fuzz tests that match FUZZ (all) for FUZZ_TIME (1m) each, which
 	@GO='$(GO)' test/tools/check/verify/fuzz.sh $(or $(FUZZ_TIME),1m) '$(or $(FUZZ),.)'
 
 .PHONY: test-mutation
-test-mutation: $(TOOLS)/gremlins ## Mutate MUTATION_FILES (20) random files and list the mutations that no unit test detects; takes up to an hour
-	@GREMLINS=$(TOOLS)/gremlins test/tools/check/verify/mutation.sh $(or $(MUTATION_SEED),$(shell date +%s)) $(or $(MUTATION_FILES),20)
+test-mutation: $(TOOLS)/gremlins ## Mutate the lines changed since MUTATION_SINCE=COMMIT, or MUTATION_FILES (20) random files, and list the mutations that no unit test detects; takes up to an hour
+	@GREMLINS=$(TOOLS)/gremlins test/tools/check/verify/mutation.sh $(or $(MUTATION_SEED),$(shell date +%s)) $(or $(MUTATION_FILES),20) '$(MUTATION_SINCE)'
 
 .PHONY: test-load
 test-load: $(TOOLS)/bench $(ASSETS) ## Edit a tenth of LOAD_SIZE (2000) Applications a minute for LOAD_MINUTES (10), while some fail and one changes constantly

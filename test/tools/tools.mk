@@ -39,7 +39,7 @@ $(TOOLS)/local:
 
 .PHONY: $(TOOLS)/bench
 $(TOOLS)/bench:
-	@$(GO) -C test/bench build -o $@ .
+	@$(GO) build -o $@ ./test/bench
 
 .PHONY: $(TOOLS)/image
 $(TOOLS)/image:

@@ -79,7 +79,7 @@ func buildComparator(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	build := exec.CommandContext(ctx, "go", "-C", filepath.Join("test", "bench"), "build", "-trimpath", "-ldflags=-s -w", "-o", binary, "./comparator")
+	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", binary, "./test/bench/comparator")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if output, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building the comparators: %w\n%s", err, output)

@@ -49,7 +49,7 @@ var _ = Describe("With the manual's commands,", Ordered, Label(onSite), SpecPrio
 			[]byte("image: {repository: registry.example/application-operator, tag: v0.2.0}"), 0o600)).To(Succeed())
 		plugin, err := harness.BuildPlugin(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		helm := strings.TrimSpace(runGo(ctx, "-C", "test/tools/pinned/helm", "tool", "-n", "helm"))
+		helm := strings.TrimSpace(runGo(ctx, "-C", "test/suites/gitops", "tool", "-n", "helm"))
 		kubectl, err := cluster.KubectlPath()
 		Expect(err).NotTo(HaveOccurred())
 		s.path = strings.Join([]string{filepath.Dir(plugin), filepath.Dir(helm), filepath.Dir(kubectl), os.Getenv("PATH")},

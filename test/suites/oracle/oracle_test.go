@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,6 +13,9 @@ import (
 
 // TestPrograms runs the regression programs in testdata, and then random programs.
 func TestPrograms(t *testing.T) {
+	if testing.Short() || isPlainGoTest(t) {
+		t.Skip("needs a control plane, and can exceed Go's default timeout: run `make test-oracle`, or select this test with -run")
+	}
 	c, err := readConfig()
 	if err != nil {
 		t.Fatal(err)
@@ -31,6 +35,13 @@ func TestPrograms(t *testing.T) {
 		playInWorld(t, c, all[:n])
 		all = all[n:]
 	}
+}
+
+// isPlainGoTest reports whether all tests are selected, although the timeout is at most Go's default.
+func isPlainGoTest(t *testing.T) bool {
+	const defaultTimeout = 10 * time.Minute
+	deadline, isLimited := t.Deadline()
+	return isLimited && time.Until(deadline) <= defaultTimeout && flag.Lookup("test.run").Value.String() == ""
 }
 
 func readPrograms(t *testing.T, pattern string) []named {

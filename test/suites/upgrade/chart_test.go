@@ -48,7 +48,7 @@ type helmBinary string
 func buildHelm(ctx context.Context) helmBinary {
 	GinkgoHelper()
 	return helmBinary(strings.TrimSpace(output(exec.CommandContext(ctx, "go", "-C",
-		filepath.Join(repository, "test", "tools", "pinned", "helm"), "tool", "-n", "helm"))))
+		filepath.Join(repository, "test", "suites", "gitops"), "tool", "-n", "helm"))))
 }
 
 func (h helmBinary) template(ctx context.Context, chart string, flags ...string) string {

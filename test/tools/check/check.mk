@@ -25,7 +25,7 @@ verify-generate: $(generators)
 .PHONY: verify-tidy
 verify-tidy:
 	@test/tools/check/verify/tidy.sh $(MODULES)
-	@test/tools/check/verify/align.sh --check $(ALIGNED)
+	@test/tools/check/verify/align.sh --check $(CODE)
 
 # Checks that kustomize builds every directory in deploy.
 .PHONY: verify-deploy
