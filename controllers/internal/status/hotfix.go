@@ -83,7 +83,7 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		return message
 	}
 	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
-	return fmt.Sprintf("The %s's live value stays, but %s: %s", result.Kind, blockedChanges(result), details)
+	return fmt.Sprintf("%s's value stays; %s: %s", result.Describe(), blockedChanges(result), details)
 }
 
 // conflictEffect begins the message on a conflict. The message is also an Event on the child, where the author of a hotfix reads it.

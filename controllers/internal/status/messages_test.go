@@ -164,7 +164,7 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		}
 		app.Name, app.Namespace = "checkout-api", "production"
 		child.Name = app.Name
-		if got := conflictMessage(app, desired.SourcesOf(app), child); len(got) > 320 {
+		if got := conflictMessage(app, desired.SourcesOf(app), child); len(got) > 320 || !strings.Contains(got, "Deployment checkout-api") {
 			t.Errorf("%s, with longer names: got %d characters: %s", c.name, len(got), got)
 		}
 	}
