@@ -35,9 +35,13 @@ var (
 
 func (t canaryTool) takeOver(ctx context.Context, u *kubectlUser) {
 	GinkgoHelper()
+	owner := u.run(ctx, "kubectl create configmap tool --output=jsonpath='{.metadata.uid}'") // in place of the Canary or the Rollout
 	u.write("tool.yaml", fmt.Sprintf(`---
-{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: tool, labels: {tool: canary}}, spec: {selector: {matchLabels: %[1]s},
- template: {metadata: {labels: %[1]s}, spec: {containers: [{name: app, image: 'shop:1', ports: [{name: app, containerPort: 8080}]}]}}}}`, t.podLabels))
+{apiVersion: apps/v1, kind: ReplicaSet,
+ metadata: {name: tool, labels: %[1]s, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: tool, uid: %[2]q, controller: true}]},
+ spec: {selector: {matchLabels: %[1]s},
+  template: {metadata: {labels: %[1]s}, spec: {containers: [{name: app, image: 'shop:1', ports: [{name: app, containerPort: 8080}]}]}}}}`,
+		t.podLabels, owner))
 	u.run(ctx, "kubectl create -f tool.yaml && kubectl wait replicaset/tool --for=jsonpath='{.status.readyReplicas}'=1 --timeout=3m")
 	u.run(ctx, "kubectl patch service/web --field-manager="+t.manager+" "+t.servicePatch)
 	u.run(ctx, "kubectl patch deployment/web --field-manager="+t.manager+" --type=merge --patch='spec: {replicas: 0}'")
@@ -48,7 +52,7 @@ var _ = DescribeTable("The manual moves an exposed Application to a canary tool 
 		const (
 			readService   = "kubectl get service/web --output=jsonpath='{.metadata.uid} {.spec.clusterIP} {.spec.ports[0].nodePort}'"
 			readEndpoints = "kubectl get endpointslices --selector=kubernetes.io/service-name=web " +
-				"--output=jsonpath='{.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name}'"
+				"--output=go-template='{{range .items}}{{range .endpoints}}{{if .conditions.ready}}{{.targetRef.name}} {{end}}{{end}}{{end}}'"
 		)
 		u := newKubectlUser(newTestNamespace(ctx), "web")
 		u.applySpec(ctx, "image: shop:1, port: 8080, expose: NodePort, replicas: 3")
@@ -63,7 +67,7 @@ var _ = DescribeTable("The manual moves an exposed Application to a canary tool 
 			Expect(err).NotTo(HaveOccurred())
 			u.write("app.yaml", "apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata: {name: web}\nspec: {"+spec+"}\n")
 			for _, command := range commands {
-				u.run(ctx, command.Script)
+				u.run(ctx, strings.ReplaceAll(command.Script, "canary/web", "configmap/tool"))
 				Expect(u.run(ctx, readService)).To(Equal(service), command.Script)
 				Eventually(servingPods).ShouldNot(BeEmpty(), command.Script)
 			}
