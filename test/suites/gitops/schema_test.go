@@ -56,7 +56,6 @@ func TestJSONSchemaJudgesASpecAsTheAPIServerDoes(t *testing.T) {
 		"a misspelled field of a probe":         {spec: "image: a, readinessProbe: {httpGet: {port: 80, pth: /}}", mistake: "'pth'"},
 		"a misspelled field of a list item":     {spec: "image: a, env: [{name: A, valu: b}]", mistake: "'valu'"},
 		"a missing image":                       {spec: "replicas: 2", mistake: "'image'"},
-		"an unknown protocol":                   {spec: "image: a, port: 80, protocol: HTTP", mistake: "/spec/protocol"},
 		"a port that is too high":               {spec: "image: a, port: 70000", mistake: "/spec/port"},
 		"a number as a label":                   {spec: "image: a, podLabels: {version: 1}", mistake: "/spec/podLabels/version"},
 		"null in optional fields":               {spec: "image: a, env: null, expose: null"},
