@@ -18,7 +18,7 @@ var chart = filepath.Join(repository, "deploy", "chart")
 
 var _ = Describe("The chart", func() {
 	for _, r := range releases() {
-		if r == firstRelease { // the first release had no chart
+		if !r.has(valuesFile) { // it had no chart, or the values of the previous release
 			continue
 		}
 		It("renders with the values of "+string(r)+" in place of its own, as helm upgrade --reuse-values does", func(ctx SpecContext) {

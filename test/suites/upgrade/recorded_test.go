@@ -16,10 +16,7 @@ type release string
 // rolesRelease is the oldest release whose roles the current operator must work with.
 const rolesRelease release = "v0.1.0-alpha.2"
 
-var (
-	firstRelease  = releases()[0]
-	latestRelease = slices.MaxFunc(releases(), release.compare)
-)
+var firstRelease = releases()[0]
 
 const (
 	manifestsFile = "install.yaml"
@@ -41,6 +38,12 @@ func (r release) results() []string { return r.find(resultsFile("*")) }
 
 // path returns the path of a file in the release's own folder.
 func (r release) path(name string) string { return filepath.Join("testdata", string(r), name) }
+
+// has reports whether the release's own folder has a file.
+func (r release) has(name string) bool {
+	_, err := os.Stat(r.path(name))
+	return err == nil
+}
 
 // find returns the files that match a pattern in the newest release up to r that has any. If none has, it returns the pattern
 // in the folder of r, so that the caller's error names the missing file.

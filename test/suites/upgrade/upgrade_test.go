@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -19,18 +20,7 @@ import (
 )
 
 var _ = Describe("An upgrade", func() {
-	for _, r := range releases() {
-		if !suite.Full() && r != firstRelease && r != latestRelease {
-			It("from "+string(r)+" keeps every Application running", func(ctx SpecContext) {
-				before := install(ctx, r)
-				begin := auditMark()
-				applyManifests(ctx, "default")
-				Expect(env.StartOperator(ctx)).To(Succeed())
-				expectAllSeen(ctx)
-				expectUnchanged(ctx, r, before, begin)
-			})
-			continue
-		}
+	for _, r := range upgradedReleases() {
 		It("from "+string(r)+" keeps every Application running and the plugin's results, and the next spec change rolls out", func(ctx SpecContext) {
 			before := install(ctx, r)
 			begin := auditMark()
@@ -66,6 +56,16 @@ var _ = Describe("An upgrade", func() {
 		expectNextRelease(ctx, before)
 	})
 })
+
+// upgradedReleases returns the releases that have objects or manifests of their own. Without FULL, it returns only the oldest
+// and the newest of them, so that a new release does not lengthen CI.
+func upgradedReleases() []release {
+	distinct := slices.DeleteFunc(releases(), func(r release) bool { return !r.has(objectsFile) && !r.has(manifestsFile) })
+	if suite.Full() {
+		return distinct
+	}
+	return []release{distinct[0], distinct[len(distinct)-1]}
+}
 
 // install starts a cluster with a release's manifests and recorded objects, and returns the workloads.
 func install(ctx context.Context, r release) map[client.ObjectKey]*workload {
