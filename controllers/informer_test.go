@@ -44,13 +44,19 @@ func TestNewListReusesOnlyObjectsWithTheSameContent(t *testing.T) {
 	service := func(name, content string) corev1.Service {
 		return corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: name, ResourceVersion: "5"}, Spec: corev1.ServiceSpec{ExternalName: content}}
 	}
+	setType := func(object any) (any, error) {
+		changed := object.(*corev1.Service).DeepCopy()
+		changed.Spec.Type = corev1.ServiceTypeExternalName
+		return changed, nil
+	}
 	for name, c := range map[string]struct {
 		isStreamed bool
 		transform  toolscache.TransformFunc
+		wantType   corev1.ServiceType
 	}{
-		"a streamed list":                     {isStreamed: true, transform: StubOversized},
+		"a streamed list":                     {isStreamed: true, transform: setType, wantType: corev1.ServiceTypeExternalName},
 		"a streamed list without a transform": {isStreamed: true},
-		"a plain list":                        {transform: StubOversized},
+		"a plain list":                        {transform: setType, wantType: corev1.ServiceTypeExternalName},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -79,6 +85,7 @@ func TestNewListReusesOnlyObjectsWithTheSameContent(t *testing.T) {
 			g.Expect(informer.GetStore().ListKeys()).To(ConsistOf("unchanged", "restored", "created"))
 			g.Expect(cached("restored").Spec.ExternalName).To(Equal("b"))
 			g.Expect(cached("unchanged")).To(BeIdenticalTo(first))
+			g.Expect(informer.GetStore().List()).To(HaveEach(HaveField("Spec.Type", c.wantType)))
 		})
 	}
 }

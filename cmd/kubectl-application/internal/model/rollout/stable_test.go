@@ -148,6 +148,9 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 	timeout := func(seconds int) func(*Tracker) {
 		return func(t *Tracker) { t.Timeout = time.Duration(seconds) * time.Second }
 	}
+	rollbackWithin := func(seconds int) func(*Tracker) {
+		return func(t *Tracker) { timeout(seconds)(t); t.IsRollback, t.IsStableForDefault = true, false }
+	}
 	noPods := func(s *state.State) { s.Pods, s.PodsErr = nil, errors.New("forbidden") }
 	completionOf := func(name string) edit {
 		return func(s *state.State) {
@@ -196,6 +199,12 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		},
 		"a short timeout between two crashes": {change: func(t *Tracker) { t.Timeout = 75 * time.Second }, reads: []read{
 			{40, []edit{ready(40), restarted(1, 40, 40)}, Pending, ""}, {75, []edit{ready(40), restarted(1, 40, 40)}, Pending, "ready for"},
+		}},
+		"restored pods that are healthy at the timeout": {change: rollbackWithin(10), reads: []read{
+			{0, []edit{ready(0)}, Pending, "restored pods"}, {10, []edit{ready(0)}, Succeeded, "are healthy so far"},
+		}},
+		"restored pods that are between two crashes at the timeout": {change: rollbackWithin(75), reads: []read{
+			{40, []edit{ready(40), restarted(1, 40, 40)}, Pending, ""}, {75, []edit{ready(40), restarted(1, 40, 40)}, Pending, "restored pods"},
 		}},
 		"a short timeout after one early restart": {
 			change: func(t *Tracker) { t.Timeout = 10 * time.Second },
