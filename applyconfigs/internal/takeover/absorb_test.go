@@ -141,6 +141,22 @@ func TestOnlyClaimsOnDesiredValuesAndTheirDefaultsAreTaken(t *testing.T) {
 	}
 }
 
+func TestClaimOnOneReplicaStaysAlthoughThatIsTheDefault(t *testing.T) {
+	server := fieldserver.New(converter, appsv1.SchemeGroupVersion.WithKind("Deployment"))
+	must(t, server.ApplyObject(applier.Name, intentWith(t, "image: a:1").Object()))
+	intent := intentWith(t, "image: a:fix")
+	edit := intent.Object().DeepCopy()
+	must(t, unstructured.SetNestedField(edit.Object, int64(1), "spec", "replicas"))
+	must(t, server.Update("person", func(content map[string]any) { content["spec"] = edit.Object["spec"] }))
+	live, err := server.Live()
+	must(t, err)
+
+	taken, _, err := takeover.TakeEqual(converter, intent, live, isPerson)
+
+	must(t, err)
+	expectKept(t, taken, ".spec.replicas")
+}
+
 func TestSharedClaimsAreDroppedAlthoughTheIntentHasChanged(t *testing.T) {
 	const defaulted = "image: a:fix, imagePullPolicy: IfNotPresent"
 	for name, c := range map[string]struct {

@@ -52,3 +52,25 @@ func TestVersionInTheSelectorIsNotNoted(t *testing.T) {
 		t.Errorf("got %v, %v", result, err)
 	}
 }
+
+func TestNameThatKustomizeHasGeneratedIsNotedOnce(t *testing.T) {
+	for name, tc := range map[string]struct{ container, want string }{
+		"a ConfigMap": {"envFrom: [{configMapRef: {name: settings-2748f727mg}}]", "Write settings instead"},
+		"a Secret in two variables": {
+			"env: [{name: A, valueFrom: {secretKeyRef: {name: db-2748f727mg, key: a}}}, {name: B, valueFrom: {secretKeyRef: {name: db-2748f727mg, key: b}}}]",
+			"Secret db-2748f727mg seems to be generated",
+		},
+		"a plain name with a long last word": {"envFrom: [{configMapRef: {name: settings-production}}]", ""},
+	} {
+		deployment, _ := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {
+  selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a, `+tc.container+`}]}}}}`)
+		result, err := FromChildren(ShortForm, nil, types, deployment, nil)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		notes := result.Computed
+		if tc.want == "" && len(notes) > 0 || tc.want != "" && (len(notes) != 1 || !strings.Contains(notes[0].Text, tc.want)) {
+			t.Errorf("%s: got the notes %q", name, notes)
+		}
+	}
+}

@@ -125,6 +125,10 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 	}
 	shutDown := func(pod *corev1.Pod) { pod.Status.Reason = "Terminated" }
 	lostInReboot := func(pod *corev1.Pod) { pod.Status.ContainerStatuses[0].State.Terminated.Reason = "Unknown" }
+	besideCleanExit := func(pod *corev1.Pod) {
+		side := corev1.ContainerStatus{Name: "side", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}}
+		pod.Status.ContainerStatuses = append([]corev1.ContainerStatus{side}, pod.Status.ContainerStatuses...)
+	}
 	// passesDespite has the reads of a job that passes at its timeout, although three pods were stopped.
 	passesDespite := func(change func(*corev1.Pod)) []read {
 		stopped := ends(3, 137, 40, change)
@@ -270,6 +274,16 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			{0, []edit{ready(0)}, Pending, ""}, {50, []edit{ready(0), evictions(1), notReplaced}, Pending, "replaced"},
 			{60, []edit{ready(0), evictions(1)}, Pending, "ready for"}, {110, []edit{ready(0), evictions(1)}, Succeeded, ""},
 		}},
+		"three evictions long before the wait": {reads: []read{{0, []edit{ready(-3600), evictions(3)}, Succeeded, ""}}},
+		"an eviction just before the wait": {refusal: "are available", reads: []read{
+			{0, []edit{ready(-60), evictions(1), notReplaced}, Pending, "replaced"},
+		}},
+		"a deleted pod that the Deployment still counts": {refusal: "are available", reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {60, []edit{notReplaced}, Pending, "replaced"},
+		}},
+		"a first read that lacks one pod": {refusal: "are available", reads: []read{
+			{0, []edit{ready(0), twoHealthyPods, notReplaced}, Pending, "ready for"},
+		}},
 		"one eviction, and a timeout": {change: timeout(70), reads: []read{
 			{0, []edit{ready(0)}, Pending, ""}, {50, []edit{ready(50), evictions(1)}, Pending, ""}, {70, []edit{ready(50), evictions(1)}, Succeeded, "was evicted"},
 		}},
@@ -284,6 +298,9 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		"one pod that ends, and a timeout": {change: timeout(70), reads: []read{
 			{0, []edit{ready(0)}, Pending, ""}, {25, []edit{ready(25), ends(1, 3, 25)}, Pending, ""},
 			{70, []edit{ready(25), ends(1, 3, 25)}, Succeeded, "exit code 3"},
+		}},
+		"one pod that ends with two exit codes, and a timeout": {change: timeout(70), reads: []read{
+			{0, []edit{ready(0)}, Pending, ""}, {70, []edit{ready(25), ends(1, 3, 25, besideCleanExit)}, Succeeded, "container app exited with exit code 3"},
 		}},
 		"two pods that end, and a timeout": {change: timeout(70), reads: []read{
 			{0, []edit{ready(0)}, Pending, ""}, {25, []edit{ready(25), ends(1, 3, 25)}, Pending, ""}, {50, []edit{ready(50), ends(2, 3, 50)}, Pending, ""},
@@ -347,7 +364,7 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			for n, r := range c.reads {
 				s, now := released(r.edits...), atSecond(r.second).Time
 				v, _ := tracker.Judge(s, now)
-				if v.Outcome != r.want || !strings.Contains(v.Message, r.text) {
+				if v.Outcome != r.want || !strings.Contains(v.Message, r.text) || strings.Contains(v.Message, " 0 pods") {
 					t.Fatalf("after %d seconds, got %+v, want outcome %d with %q", r.second, v, r.want, r.text)
 				}
 				if n == len(c.reads)-1 && v.Outcome != Succeeded {

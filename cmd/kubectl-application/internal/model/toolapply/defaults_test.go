@@ -23,3 +23,28 @@ func TestPullPolicyCountsAsDefaultOnlyIfTheAPIServerWouldChooseIt(t *testing.T) 
 		}
 	}
 }
+
+func TestDefaultsOfOtherWorkloadsDoNotCountInADeployment(t *testing.T) {
+	for _, c := range []struct {
+		kind, field string
+		value       int64
+		want        bool
+	}{
+		{kind: "DaemonSet", field: "maxUnavailable", value: 1, want: true},
+		{kind: "DaemonSet", field: "maxUnavailable", value: 2},
+		{kind: "StatefulSet", field: "partition", value: 0, want: true},
+		{kind: "Deployment", field: "maxUnavailable", value: 1},
+	} {
+		strategy := "updateStrategy"
+		if c.kind == "Deployment" {
+			strategy = "strategy"
+		}
+		live := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": c.kind}}
+		if err := unstructured.SetNestedField(live.Object, c.value, "spec", strategy, "rollingUpdate", c.field); err != nil {
+			t.Fatal(err)
+		}
+		if got := isDefault(live, fieldpath.MakePathOrDie("spec", strategy, "rollingUpdate", c.field)); got != c.want {
+			t.Errorf("%s with %s %d: default is %t", c.kind, c.field, c.value, got)
+		}
+	}
+}
