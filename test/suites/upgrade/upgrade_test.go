@@ -57,10 +57,12 @@ var _ = Describe("An upgrade", func() {
 	})
 })
 
-// upgradedReleases returns the releases that have objects or manifests of their own. Without FULL, it returns only the oldest
-// and the newest of them, so that a new release does not lengthen CI.
+// upgradedReleases returns the releases that have objects, manifests or results of their own. Without FULL, it returns only the
+// oldest and the newest of them, so that a new release does not lengthen CI.
 func upgradedReleases() []release {
-	distinct := slices.DeleteFunc(releases(), func(r release) bool { return !r.has(objectsFile) && !r.has(manifestsFile) })
+	distinct := slices.DeleteFunc(releases(), func(r release) bool {
+		return !r.has(objectsFile) && !r.has(manifestsFile) && !r.has(resultsFile(r))
+	})
 	if suite.Full() {
 		return distinct
 	}
