@@ -107,7 +107,8 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return r.finalize(ctx, writeCtx, app, mem)
 	}
 
-	// Rule 1: build apply configurations with only the fields that the operator owns. The builders are in applyconfigs/desired.
+	// Rule 1: build apply configurations with only the fields that the operator owns. The builders are in applyconfigs/desired,
+	// such as deployment.go and service.go.
 	want, err := r.Intents.Build(app)
 	if err != nil {
 		return err
