@@ -170,6 +170,26 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 	}
 }
 
+func TestHotfixMessageNamesTheStepThatFitsTheConflicts(t *testing.T) {
+	const main = `.spec.template.spec.containers[name="app"]`
+	edited := func(field, against string) ownership.Conflict {
+		return ownership.Conflict{Field: main + field, Against: against, Manager: "kubectl-edit", Operation: byUpdate}
+	}
+	app := fixture.App()
+	app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
+	for want, conflicts := range map[string][]ownership.Conflict{
+		"The live values of Deployment web stay": {edited(".image", ""), edited(`.env[name="A"].value`, "")},
+		"Change one of the two fields":           {edited(`.env[name="A"].valueFrom`, main+`.env[name="A"].value`)},
+		"Remove all of " + main + ".livenessProbe from the Deployment too": {
+			edited(".livenessProbe.periodSeconds", main+".livenessProbe.httpGet"),
+		},
+	} {
+		if got := conflictMessage(app, desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment", conflicts...)); !strings.Contains(got, want) {
+			t.Errorf("the message lacks %q: %s", want, got)
+		}
+	}
+}
+
 func TestMessageAdvisesAbsorbOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 	app := fixture.App()
 	for name, c := range map[string]struct {

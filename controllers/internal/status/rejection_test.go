@@ -114,6 +114,19 @@ func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 	}
 }
 
+func TestRejectedLabelIsNamedByTheFieldThatHasIt(t *testing.T) {
+	app := fixture.App()
+	app.Spec.PodLabels = map[string]string{"team": "a b"}
+	app.Spec.Deployment = fixture.RawJSON(`{"spec": {"template": {"metadata": {"labels": {"tier": "c d"}}}}}`)
+	name := fieldNames(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"))
+	for value, want := range map[string]string{"a b": "spec.podLabels", "c d": "spec.deployment.spec.template.metadata.labels"} {
+		cause := metav1.StatusCause{Field: "spec.template.labels", Message: `Invalid value: "` + value + `": a valid label must be an empty string`}
+		if got := name(cause); got != want {
+			t.Errorf("%s: got %s, want %s", value, got, want)
+		}
+	}
+}
+
 // The conflicting field excludes a field that has left the spec, so no value in the spec would resolve the conflict.
 func TestNoAdviceToSetFieldThatLeftTheSpec(t *testing.T) {
 	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
