@@ -184,7 +184,8 @@ func BenchmarkReleaseAfterRolloutRestart(b *testing.B) {
 				deployment.Spec.Template.Spec.Containers[0].Image = app.Spec.Image
 				app.Status = s.status
 			}
-			expectRequests(b, s, "apply Deployment", "apply status")
+			// The fake server's response lacks the variable, so only the second status names it.
+			expectRequests(b, s, "apply Deployment", "apply status", "apply status")
 			return time.Since(started)
 		}
 	}
