@@ -48,14 +48,14 @@ func commitToGit(change string) string {
 // plugin's command.
 func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
 	conflicts := slices.Clone(result.Conflicts)
-	var steps []string
+	var steps, portEdits []string
 	needsEqualValues := false
 	for i, conflict := range firstOf(conflicts, maxConflicts) {
 		switch way := wayToKeepPort(sources, result, conflict); {
 		case way != "":
 			// The number of the port is the cause, and not its name.
 			conflicts[i].Field, conflicts[i].Against = strings.TrimSuffix(conflict.Field, ".name"), ""
-			steps = append(steps, "either "+way+inApplication(app)+", or undo the change")
+			portEdits = append(portEdits, way)
 		case conflict.IsRepeated():
 			steps = append(steps, removeDuplicates)
 		case needsRemovedField(result.Intent, conflict):
@@ -74,12 +74,13 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 			needsEqualValues = true
 		}
 	}
-	edit := hotfixEdit(app, result, firstOf(slices.Compact(steps), maxNamedConflicts), needsEqualValues)
+	steps, portEdits = firstOf(slices.Compact(steps), maxNamedConflicts), firstOf(slices.Compact(portEdits), maxNamedConflicts)
+	edit := hotfixEdit(app, result, steps, portEdits, needsEqualValues)
 
 	details := listConflictsWith(result.Intent, conflicts) + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
 	message := conflictEffect(result) + ": " + details
-	isOrdinary := len(conflicts) == 1 && len(steps) == 0
-	if !isOrdinary || len(message) <= shortMessage {
+	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
+	if !namesOneField || len(message) <= shortMessage {
 		return message
 	}
 	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
@@ -122,21 +123,23 @@ func partToRemove(intent *ownership.Intent, conflict ownership.Conflict) fieldpa
 	return part
 }
 
-// hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied.
-func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps []string, needsEqualValues bool) string {
+// hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied,
+// and portEdits give ports of the spec their live numbers.
+func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps, portEdits []string, needsEqualValues bool) string {
+	onlyCopies := len(steps) == 0 && len(portEdits) == 0
 	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
 	isInGit := isSyncedFromGit(app)
 	editApplication := "edit Application " + app.Name + ": "
 	switch {
-	case isInGit && len(steps) == 0 && needsPolicy:
+	case isInGit && onlyCopies && needsPolicy:
 		return commitToGit("the live value and hotfixPolicy: Absorb")
-	case isInGit && len(steps) == 0:
+	case isInGit && onlyCopies:
 		return commitToGit("the live value")
 	case !isInGit && needsPolicy && isPolicyEnough(app, result):
 		return editApplication + setAbsorb + ", which replaces the live value unless you copy it first"
 	}
 
-	var edits []string
+	edits := slices.Clone(portEdits)
 	if needsEqualValues {
 		edits = append(edits, "copy the live value")
 	}

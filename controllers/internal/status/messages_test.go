@@ -180,6 +180,9 @@ func TestHotfixMessageNamesTheStepThatFitsTheConflicts(t *testing.T) {
 	for want, conflicts := range map[string][]ownership.Conflict{
 		"The live values of Deployment web stay": {edited(".image", ""), edited(`.env[name="A"].value`, "")},
 		"Change one of the two fields":           {edited(`.env[name="A"].valueFrom`, main+`.env[name="A"].value`)},
+		"Edit Application web: set spec.port to the number of the live port, and set": {
+			edited(`.ports[containerPort=9090,protocol="TCP"].name`, main+`.ports[containerPort=8080,protocol="TCP"]`),
+		},
 		"Remove all of " + main + ".livenessProbe from the Deployment too": {
 			edited(".livenessProbe.periodSeconds", main+".livenessProbe.httpGet"),
 		},
