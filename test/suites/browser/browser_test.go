@@ -60,10 +60,10 @@ func TestPages(t *testing.T) {
 			})
 		}
 	}
-	t.Run("the detail shows the image of a ReplicaSet, and how to roll back", func(t *testing.T) {
+	t.Run("the detail shows the image of a ReplicaSet, and no rollback during a conflict", func(t *testing.T) {
 		do(t, newTab(t, browser), chromedp.Navigate(live+"shop/payments"),
 			chromedp.WaitVisible(`//table[@class="tree"]//td[small="ReplicaSet"]//code[.="`+hotfixImage+`"]`),
-			chromedp.WaitVisible(`//td[code="`+firstImage+`"]//code[contains(., "rollback payments --to-revision=1")]`))
+			chromedp.WaitVisible(`//td[code="`+firstImage+`"][not(contains(., "rollback payments"))]`))
 	})
 	t.Run("an empty list says so, until an Application is created", func(t *testing.T) {
 		tab := newTab(t, browser)
