@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Retarget returns a fallback intent for a Service whose apply was rejected after its Deployment was updated. A dry run
-// cannot rule that out: it does not check the range of a node port, for example.
+// Retarget returns a fallback intent for a Service that cannot be updated while its pods change, because its apply conflicts,
+// has to wait, or was rejected.
 //
 // The result repeats the manager's live fields, but has the desired targets and selector where the live ones miss the
 // Deployment's pods. It is nil if no target or selector needs to change.

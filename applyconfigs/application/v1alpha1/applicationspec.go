@@ -146,7 +146,8 @@ type ApplicationSpecApplyConfiguration struct {
 	// because a Deployment's selector is immutable.
 	Selector *metav1.LabelSelectorApplyConfiguration `json:"selector,omitempty"`
 	// conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
-	// with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
+	// with a value that differs from the spec. With Abort, the default, the operator does not update that child, except
+	// that the targets and the selector of a Service still follow the pods, unless another manager owns them. With
 	// Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
 	// its owner gives it up. Even with Yield, the Deployment is not updated if an old container would have to stay in
 	// place of a new one. With either policy, status.conflicts lists the fields.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -62,8 +63,11 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 		return err
 	}
 	plan, err := s.Applier.Plan(interim, c.live, ssa.Yield)
-	if err != nil || len(plan.Steps) == 0 {
+	if err != nil {
 		return err
+	}
+	if len(plan.Steps) == 0 || plan.Difference.Changed.Empty() {
+		return nil // an apply that moves no target could only give up claims
 	}
 	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // skip admit: the back-off belongs to the rejected apply
 		return err
@@ -77,22 +81,35 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	return err
 }
 
-// fallback returns the intent to apply to the Service when its desired state cannot be applied, or nil. If the
-// Deployment has already been updated, that is the live Service with the new targets. Otherwise it is the final state
-// of an earlier spec whose rollout is still in progress.
+// fallback returns the intent to apply to a Service whose desired state cannot be applied, or nil. That is the live Service with
+// targets that reach the Deployment's pods. It comes from the cluster alone wherever possible, so that a restart changes nothing.
 func (s *Set) fallback(c *child) (*ownership.Intent, error) {
-	if c.ID != desired.ServiceID || c.result.Live == nil || s.app.Spec.Paused {
+	if c.ID != desired.ServiceID || s.app.Spec.Paused || !isHeldBack(c.result) {
 		return nil, nil
 	}
-	pods := s.byID(desired.DeploymentID).result
-	err := c.result.Err
-	deployment, exists := pods.Live.(*appsv1.Deployment)
-	switch {
-	case c.result.Outcome == outcome.Waiting, err != nil && outcome.IsLocal(err):
+	deployment, exists := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
+	if !exists || c.live == nil || !metav1.IsControlledBy(c.live, s.app) {
+		return nil, nil
+	}
+	if c.result.Intent == nil { // the spec cannot be built
 		return c.mem.final, nil
-	case err != nil && outcome.Classify(err) == outcome.FailureInvalid && c.result.Intent != nil && exists && pods.InSync():
-		return reach.Retarget(s.Applier.Types, c.result.Intent, c.result.Live, deployment)
-	default:
-		return nil, nil
 	}
+	retargeted, err := reach.Retarget(s.Applier.Types, c.result.Intent, c.live, deployment)
+	if err != nil || retargeted != nil || c.mem.final == nil {
+		return retargeted, err
+	}
+
+	// The pods may belong to an earlier spec, whose rollout is still in progress.
+	if c.result.Outcome == outcome.Waiting {
+		return c.mem.final, nil
+	}
+	return reach.Retarget(s.Applier.Types, c.mem.final, c.live, deployment)
+}
+
+// isHeldBack reports whether a child stays as it is until somebody acts. After any other failure, the retry applies the whole spec.
+func isHeldBack(result *outcome.Result) bool {
+	if result.Err != nil {
+		return outcome.IsLocal(result.Err) || isRejected(result.Err)
+	}
+	return result.Outcome == outcome.Conflict || result.Outcome == outcome.Waiting
 }
