@@ -78,7 +78,7 @@ const (
 
 	// ReasonRolledOut: the Deployment runs the pods of the current spec, and no others.
 	ReasonRolledOut = "RolledOut"
-	// ReasonProgressing: the rollout has not finished.
+	// ReasonProgressing: the rollout has not finished, or the operator waits for Velero to restore a child.
 	ReasonProgressing = "Progressing"
 	// ReasonProgressDeadlineExceeded: the Deployment made no progress within its deadline.
 	ReasonProgressDeadlineExceeded = "ProgressDeadlineExceeded"

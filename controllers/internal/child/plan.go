@@ -46,6 +46,13 @@ func (s *Set) plan(c *child) error {
 		return s.conclude(c, known)
 	}
 
+	if wait, until := together.RestoreWait(s.app, s.Clock.Now()); wait != "" && c.live == nil {
+		c.result.Outcome = outcome.Restoring
+		c.result.Message = "A missing child " + wait // the status has this message only once
+		c.recheckAt = until
+		return nil
+	}
+
 	planned := c.planned
 	if planned == nil {
 		planned, err = s.planFor(c, intents[c.ID], c.live)

@@ -27,6 +27,7 @@ const (
 	Rejected    Action = "Rejected"    // a request failed; Classify returns the class of the error
 
 	Waiting   Action = "Waiting"   // the write would cut off a port of the Service, or another child is invalid
+	Restoring Action = "Restoring" // the child is missing, and Velero may still restore it
 	Throttled Action = "Throttled" // the Application's budget of writes is used up
 	Unordered Action = "Unordered" // another client keeps reordering lists
 

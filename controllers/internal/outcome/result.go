@@ -48,7 +48,7 @@ type Result struct {
 	// OldPods is the previous pod template of a Deployment while only pods of that template are available. It is nil if
 	// that template is unknown.
 	OldPods *corev1.PodTemplateSpec
-	// Message explains the outcomes NameTaken, Terminating and Waiting. With Rejected, it is a remedy.
+	// Message explains the outcomes NameTaken, Restoring, Terminating and Waiting. With Rejected, it is a remedy.
 	Message string
 	// Err is the error from reading or writing the object.
 	Err error

@@ -41,7 +41,8 @@ func (r *Reporter) announceTransitions(
 		case was.synced == conditionSummary{} && synced.Reason == v1alpha1.ReasonSynced:
 			// The first Event of a new Application reports its rollout.
 			logReported(ctx, reported, synced)
-		case synced.Status == metav1.ConditionTrue && len(is.conflicts) == 0, synced.Reason == v1alpha1.ReasonPaused:
+		case synced.Status == metav1.ConditionTrue && len(is.conflicts) == 0,
+			synced.Reason == v1alpha1.ReasonPaused, synced.Reason == v1alpha1.ReasonProgressing:
 			r.announce(ctx, app, reported, corev1.EventTypeNormal, synced)
 		default:
 			r.announce(ctx, app, reported, corev1.EventTypeWarning, synced)

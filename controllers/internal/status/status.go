@@ -240,6 +240,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 var bySeverity = []string{
 	v1alpha1.ReasonFieldsMutated,
 	v1alpha1.ReasonFieldsYielded,
+	v1alpha1.ReasonProgressing,
 	v1alpha1.ReasonPaused,
 	v1alpha1.ReasonTerminating,
 	v1alpha1.ReasonResourceExists,
@@ -279,6 +280,9 @@ func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcom
 		return s
 	case outcome.Waiting:
 		s.message = sentences(result.Message, conflicts)
+		return s
+	case outcome.Restoring:
+		s.reason = v1alpha1.ReasonProgressing
 		return s
 	case outcome.Unordered:
 		s.reason, s.stalled = v1alpha1.ReasonOrderContested, true

@@ -16,13 +16,13 @@ var auditStart cluster.Mark
 // After every spec, the audit log must show that the plugin never forced a write, changed only the managedFields of
 // children and only the spec or managedFields of Applications, and made each patch conditional on the resourceVersion
 // that it had read. The exception is an import, which creates an Application and sets the consent and keep annotations
-// on the previewed objects, identified by UID.
+// on the previewed objects, identified by UID. An adoption also removes Velero's label.
 var _ = AfterEach(func() {
 	for _, e := range pluginWrites(auditStart) {
 		if e.Query().Get("dryRun") == "All" || e.Code() == 403 {
 			continue // nothing was written, and the audit log has no body for a forbidden request
 		}
-		if isImport(e) || isProtection(e) {
+		if isImport(e) || isProtection(e) || endsRestoreWait(e) {
 			continue
 		}
 		switch e.ObjectRef.Resource {

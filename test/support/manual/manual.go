@@ -59,15 +59,27 @@ func Manifest(page, heading string) (string, error) {
 
 // Script returns the first shell block of a section. Its arguments are those of Commands.
 func Script(page, heading string) (string, error) {
-	section, err := readSection(page, heading)
+	scripts, err := Scripts(page, heading)
 	if err != nil {
 		return "", err
 	}
-	block := shellBlock.FindStringSubmatch(section)
-	if block == nil {
-		return "", fmt.Errorf("%s has no shell block under the heading %q", page, heading)
+	return scripts[0], nil
+}
+
+// Scripts returns all shell blocks of a section, of which there must be at least one. Its arguments are those of Commands.
+func Scripts(page, heading string) ([]string, error) {
+	section, err := readSection(page, heading)
+	if err != nil {
+		return nil, err
 	}
-	return strings.TrimSpace(block[1]), nil
+	var scripts []string
+	for _, block := range shellBlock.FindAllStringSubmatch(section, -1) {
+		scripts = append(scripts, strings.TrimSpace(block[1]))
+	}
+	if len(scripts) == 0 {
+		return nil, fmt.Errorf("%s has no shell block under the heading %q", page, heading)
+	}
+	return scripts, nil
 }
 
 func readSection(page, heading string) (string, error) {

@@ -15,6 +15,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -41,6 +42,21 @@ func (w *Writer) Adopt(ctx context.Context, application *unstructured.Unstructur
 		return &PendingError{err}
 	}
 	return err
+}
+
+// AdoptRestored is like Adopt, but first ends the operator's wait for Velero if the plan says so.
+func (w *Writer) AdoptRestored(ctx context.Context, application *unstructured.Unstructured, plan *takeover.Restored, deadline time.Time) error {
+	if plan.EndsWait {
+		body := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{%q:null}}}`, application.GetUID(), together.RestoreLabel)
+		err := w.sender.Patch(ctx, application.DeepCopy(), client.RawPatch(types.MergePatchType, body), client.FieldOwner(tools.AdoptionManager))
+		if kube.IsRejection(err) {
+			// The label delays only missing children, so a user who may not edit the Application can still adopt the others.
+			w.Println(fmt.Sprintf("%s: the label %s stays: %v", application.GetName(), together.RestoreLabel, err))
+		} else if err != nil {
+			return fmt.Errorf("removing the label %s: %w", together.RestoreLabel, err)
+		}
+	}
+	return w.Adopt(ctx, application, plan.Unowned, deadline)
 }
 
 func (w *Writer) adopt(ctx context.Context, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {

@@ -39,6 +39,9 @@ The command lists the objects and asks once. It then adds the consent annotation
 the fields of the spec from the restore tool so that the next release causes no conflict, and removes the consent. After
 an interruption, run it again.
 
+Let Velero finish first. Once the Deployment exists, the command removes the label velero.io/restore-name from the
+Application, and the operator then creates every child that is still missing.
+
 The exit code is 1 if an adoption is not finished.`,
 		Example: `  # Finish the restore of a namespace
   kubectl application adopt --all --namespace shop`,
@@ -71,7 +74,9 @@ func (o *options) run(ctx context.Context, names []string) error {
 		} else if len(plan.Steps) > 0 {
 			writer.Println(job.Name + ": " + strings.Join(plan.Steps, "; "))
 			application := s.Application // the job must not retain the whole state
-			job.Send = func(ctx context.Context) error { return writer.Adopt(ctx, application, plan.Unowned, deadline()) }
+			job.Send = func(ctx context.Context) error { return writer.AdoptRestored(ctx, application, plan, deadline()) }
+		} else if plan.Note != "" {
+			writer.Println(job.Name + ": " + plan.Note)
 		}
 		jobs = append(jobs, job)
 	})

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -137,6 +138,11 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 		return nil, nil
 	case plan == nil:
 		outcome.Effect, outcome.Reason = LeftAlone, "it "+child.SkipReason()
+		return outcome, nil
+	}
+	if wait, _ := together.RestoreWait(child.App, time.Now()); wait != "" && child.Live == nil {
+		outcome.Effect, outcome.Reason = LeftAlone, "it "+wait
+		planned.Apply = nil // the check across children must not count on the creation
 		return outcome, nil
 	}
 	outcome.Conflicts = plan.Conflicts

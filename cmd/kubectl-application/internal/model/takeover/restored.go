@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +14,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -26,6 +28,10 @@ type Restored struct {
 	Unowned []*unstructured.Unstructured
 	// Steps describe the adoption. There are none if it is finished.
 	Steps []string
+	// EndsWait is set if Velero's label is to be removed, so that the operator creates the children that the backup lacks.
+	EndsWait bool
+	// Note explains why the Deployment is missing, if there is nothing to adopt yet.
+	Note string
 }
 
 // PlanRestored plans the adoption for an Application. Unless the user has named it, its objects must have the
@@ -50,10 +56,31 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed b
 			}
 		}
 	}
-	if len(r.Steps) > 0 && s.Deployment == nil {
-		return r, checkOrphanedReplicaSets(ctx, c, s)
+	if s.Deployment == nil {
+		return r, r.checkMissingDeployment(ctx, c, s)
+	}
+	if _, hasLabel := s.App.Labels[together.RestoreLabel]; hasLabel && len(r.Steps) > 0 {
+		r.EndsWait = true
+		r.Steps = append(r.Steps, "remove the label "+together.RestoreLabel+" from the Application")
 	}
 	return r, nil
+}
+
+// checkMissingDeployment fails if other children would be adopted although the Deployment may still be restored.
+func (r *Restored) checkMissingDeployment(ctx context.Context, c *kube.Client, s *state.State) error {
+	if wait, _ := together.RestoreWait(s.App, time.Now()); wait != "" {
+		r.Note = "deployment/" + s.App.Name + " " + wait
+	}
+	if len(r.Steps) == 0 {
+		return nil
+	}
+	if err := checkOrphanedReplicaSets(ctx, c, s); err != nil {
+		return err
+	}
+	if r.Note != "" {
+		return errors.New(r.Note)
+	}
+	return nil
 }
 
 // add plans the adoption of a child that has no owner.
