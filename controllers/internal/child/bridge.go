@@ -4,7 +4,10 @@ import (
 	"context"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -58,6 +61,9 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
+	if s.isRedirected(c, yielded.Target) {
+		return nil
+	}
 	interim, err := s.interim(c, yielded.Target)
 	if err != nil {
 		return err
@@ -79,6 +85,17 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 		c.mem.final = nil
 	}
 	return err
+}
+
+// isRedirected reports whether a Service keeps a selector of another manager that misses the Deployment's pods. Its targets then
+// belong to the pods that it does select.
+func (s *Set) isRedirected(service *child, yielded *ownership.Intent) bool {
+	if _, setsSelector := yielded.Value(fieldpath.MakePathOrDie("spec", "selector")); setsSelector {
+		return false
+	}
+	selector := service.live.(*corev1.Service).Spec.Selector
+	pods := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment).Spec.Template
+	return !labels.SelectorFromSet(selector).Matches(labels.Set(pods.Labels))
 }
 
 // fallback returns the intent to apply to a Service whose desired state cannot be applied, or nil. That is the live Service with

@@ -154,4 +154,21 @@ var _ = Describe("A Service that cannot be updated during a change of its port o
 		Entry("if it has changed an annotation, and the next change of the port is rejected",
 			targetChanges[0], `metadata: {annotations: {timeout: "60"}}`, `portName: "", port: 82, tolerations: [{operator: Equal}]`, 81),
 	)
+
+	It("keeps its target if a hotfix has pointed it at other pods", func(ctx context.Context) {
+		u := newKubectlUser(newTestNamespace(ctx), "web")
+		u.apply(ctx, "standby", "image: web:1, port: 80")
+		targetChanges[0].startHeldRollout(ctx, u)
+		u.kubectl(ctx, "patch", "service/web", "--patch=spec: {selector: {app: standby}}")
+		u.expectCondition(ctx, u.app, v1alpha1.ConditionSynced, "False FieldConflict")
+		u.applyAsPlatform(ctx, u.app, "paused: false")
+		u.settledPods(ctx)
+		u.forceReconciles(ctx, u.app, 2)
+		Expect(u.service(ctx, u.app).Spec.Ports[0].TargetPort.IntValue()).To(Equal(80))
+		Eventually(ctx, u.readyPorts).Should(Equal([]int32{80}))
+
+		By("pointing it back")
+		u.kubectl(ctx, "patch", "service/web", "--patch=spec: {selector: {app: web}}")
+		Eventually(ctx, u.readyPorts).Should(Equal([]int32{81}))
+	})
 })

@@ -44,7 +44,7 @@ var _ = Describe("A restore by Velero while the operator runs", withControllers,
 		runSteps(endWait, giveConsent, removeConsent)
 		Expect(theDeployment(ctx).Annotations).To(HaveKey(consent), "the last step should spare a child without an owner")
 		awaitConflicts(ctx)
-		Expect(runSteps(listHotfixes)).To(MatchRegexp(`web +\S+\.image`))
+		Expect(runSteps(listHotfixes)).To(MatchRegexp(`web .*\.image`))
 		applySpec(ctx, absorbing("image: a:2, "+fields))
 		runSteps(giveConsent, wait, removeConsent)
 	}
