@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -74,9 +75,15 @@ func isRejected(err error) bool {
 // sendWithheld sends the withheld patch that a child's plan assumes. If that is denied, it plans the apply again with the live
 // claims. It fails only if those claims conflict.
 func (s *Set) sendWithheld(ctx context.Context, c *child) error {
-	// The patch may replace the pods, so it is not sent for an apply that would be rejected. A conflict is expected without the
-	// patch, and a 400 comes from a webhook that does not support dry runs.
-	_, err := s.Applier.Execute(ctx, c.plan, s.options(ctx, c, tryAdmission))
+	// The patch may replace the pods, so it is not sent for an apply that would be rejected. The dry run meets the live claims, so it
+	// yields to them. A 400 comes from a webhook that does not support dry runs.
+	yielding, err := s.Applier.Plan(c.plan.Desired, c.live, ssa.Yield)
+	if err != nil {
+		return err
+	}
+	options := s.options(ctx, c, tryAdmission)
+	options.OnConflict = ssa.Yield
+	_, err = s.Applier.Execute(ctx, yielding, options)
 	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsBadRequest(err) {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 const (
@@ -118,19 +119,40 @@ var _ = Describe("The patch that drops claims", func() {
 		Expect(liveImage(ctx)).To(Equal("a:2"))
 	})
 
-	It("is not sent for a rejected release, if a policy that adds a pod label has delayed it", func(ctx SpecContext) {
+	DescribeTable("is not sent for a rejected release, if a policy that adds a pod label has delayed it,", func(ctx SpecContext, rejected string) {
 		adoptedByHand.prepare(ctx)
 		addPodLabel(ctx)
 		before := podTemplate(ctx)
 		given(ctx, adoptedByHand.spec("", 1))
 
-		write(ctx, adoptedByHand.spec("nodeSelector: {a: 'not valid'}, ", 1))
+		write(ctx, rejected)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid))
 		Expect(podTemplate(ctx)).To(BeComparableTo(before))
 
 		given(ctx, adoptedByHand.spec("", 2))
 		Expect(liveImage(ctx)).To(Equal("a:2"))
-	})
+	},
+		Entry("and the release changes no claimed field", adoptedByHand.spec("nodeSelector: {a: 'not valid'}, ", 1)),
+		Entry("and the release also changes the claimed image", adoptedByHand.spec("volumeMounts: [{name: missing, mountPath: /data}], ", 2)),
+	)
+
+	DescribeTable("precedes a release that is valid only without the claims, if a policy has delayed it:", func(ctx SpecContext, before, after string) {
+		kubectl(ctx, "create", "deployment", web, "--image=a:1")
+		kubectl(ctx, "patch", "deployment", web, "--patch=spec: {template: {spec: {containers: [{name: a, "+before+"}]}}}")
+		kubectl(ctx, "annotate", "deployment", web, v1alpha1.AnnotationAdopt+"="+web)
+		given(ctx, "{"+adoptedByHand.fields+before+"image: 'a:1'}")
+		addPodLabel(ctx)
+		given(ctx, adoptedByHand.spec(before, 1))
+
+		given(ctx, adoptedByHand.spec(after, 1))
+		Expect(kubectl(ctx, "patch", "deployment", web, "--patch=spec: {template: {spec: {containers: [{name: a, "+after+"}]}}}")).
+			To(ContainSubstring("no change"))
+	},
+		Entry("another handler of a probe", "readinessProbe: {httpGet: {port: 80}}, ", "readinessProbe: {tcpSocket: {port: 80}}, "),
+		Entry("a reference in place of a variable's value",
+			"env: [{name: A, value: a}], ", "env: [{name: A, valueFrom: {secretKeyRef: {name: a, key: a}}}], "),
+		Entry("a request above the former limit", withLimits, "resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}, "),
+	)
 
 	It("does not drop a new hotfix along with the claims that a policy has delayed", func(ctx SpecContext) {
 		openHotfix.prepare(ctx)
@@ -144,7 +166,7 @@ var _ = Describe("The patch that drops claims", func() {
 		Expect(liveImage(ctx)).To(Equal("a:fix"))
 	})
 
-	It("delays only an apply that conflicts, if a policy denies it", func(ctx SpecContext) {
+	It("delays only an apply that conflicts, if a policy denies it", suite.Core, func(ctx SpecContext) {
 		undoneHotfix.prepare(ctx)
 		demandLimits(ctx)
 
@@ -159,7 +181,7 @@ var _ = Describe("The patch that drops claims", func() {
 		Expect(liveImage(ctx)).To(Equal("a:2"))
 	})
 
-	It("migrates a legacy operator's fields after the release that a policy accepts", func(ctx SpecContext) {
+	It("migrates a legacy operator's fields after the release that a policy accepts", suite.Core, func(ctx SpecContext) {
 		const spec = "{" + withLimits + "replicas: 3, port: 8080, expose: NodePort, image: 'registry.example/web:%d'}"
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		old.upgrade(ctx, fmt.Sprintf(spec, 1), func() { demandLimits(ctx) })
