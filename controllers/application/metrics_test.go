@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -53,6 +54,56 @@ func TestReconcileIsCounted(t *testing.T) {
 				if _, initial := before[series]; !initial {
 					t.Errorf("%s outlives the Application", series)
 				}
+			}
+		})
+	}
+}
+
+func TestApplyCountsAsElidedUnlessARequestHasDecidedTheOutcome(t *testing.T) {
+	for name, c := range map[string]struct {
+		prepare func(testUser)
+		want    []string
+	}{
+		"both children match": {prepare: func(testUser) {}, want: []string{"Deployment Unchanged", "Service Unchanged"}},
+		"a patch drops claims": {
+			prepare: endHotfix,
+			want:    []string{"Service Unchanged"},
+		},
+		"a policy denies that patch": {
+			prepare: func(user testUser) {
+				endHotfix(user)
+				user.s.fails["patch Deployment"] = fixture.DeniedByAdmissionPolicy()
+			},
+			want: []string{"Deployment Unchanged", "Service Unchanged"},
+		},
+		"an apply reveals a conflict": {
+			prepare: func(user testUser) {
+				user.spec().Expose = v1alpha1.ExposeNodePort
+				rejectForForeignField(user.s, "apply Service")
+			},
+			want: []string{"Deployment Unchanged"},
+		},
+		"a dry run reveals a conflict, for which the Deployment waits": {
+			prepare: func(user testUser) {
+				user.spec().PortName = new("http")
+				rejectForForeignField(user.s, "try Service")
+			},
+			want: []string{"Deployment Waiting"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			user := userAtRest(t)
+			c.prepare(user)
+			before, _ := fixture.Gather(t, user.r.Metrics.Elided)
+			user.reconcile()
+			after, _ := fixture.Gather(t, user.r.Metrics.Elided)
+			delete(after, "application_operator_elided_applies_total Application Unchanged")
+			want := map[string]float64{}
+			for _, series := range c.want {
+				want["application_operator_elided_applies_total "+series] = 1
+			}
+			if diff := cmp.Diff(want, counterDeltas(before, after)); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
 	}

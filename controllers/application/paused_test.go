@@ -19,49 +19,6 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// testUser edits the spec of an Application, and checks the result of the reconcile.
-type testUser struct {
-	*testing.T
-	r *Reconciler
-	s *server
-}
-
-// edit changes the spec and reconciles the Application.
-func (a testUser) edit(change func(*v1alpha1.ApplicationSpec)) {
-	a.Helper()
-	app := a.s.cached["Application"].(*v1alpha1.Application).DeepCopy()
-	change(&app.Spec)
-	app.Generation++
-	a.s.store(app)
-	a.reconcile()
-}
-
-func (a testUser) setPaused(paused bool) {
-	a.Helper()
-	a.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Paused = paused })
-}
-
-// reconcile reconciles the Application once, and stores its new status.
-func (a testUser) reconcile() {
-	a.Helper()
-	a.s.requests = nil
-	if _, err := reconcileOnce(a.T, a.r); err != nil {
-		a.Fatal(err)
-	}
-	storeStatus(a.T, a.r, a.s)
-}
-
-// expectSynced checks the condition Synced, and the requests that were sent for children.
-func (a testUser) expectSynced(status metav1.ConditionStatus, reason string, requests ...string) {
-	a.Helper()
-	if got := fixture.Condition(a.T, a.s.status, v1alpha1.ConditionSynced); got.Status != status || got.Reason != reason {
-		a.Errorf("Synced: %s, %s: %s; want %s, %s", got.Status, got.Reason, got.Message, status, reason)
-	}
-	if got := slices.DeleteFunc(a.s.requests, func(r string) bool { return r == "apply status" }); !slices.Equal(got, requests) {
-		a.Errorf("requests %v, want %v", got, requests)
-	}
-}
-
 // A webhook pins an image tag to its current digest. The pods keep that image as long as the pod template in the spec
 // is unchanged.
 func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {

@@ -7,8 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/fixture"
@@ -101,10 +99,7 @@ func TestOtherManagersFieldThatInvalidatesServiceIsAConflict(t *testing.T) {
 			r, s, app := renamedPort(t)
 			app.Spec.ConflictPolicy = policy
 			live := s.cached["Service"].(*corev1.Service)
-			live.Spec.HealthCheckNodePort = 30000
-			live.ManagedFields = append(live.ManagedFields, fixture.OwnedFields("other", byApply, `{"f:spec":{"f:healthCheckNodePort":{}}}`))
-			s.fails["try Service"] = apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, "web", field.ErrorList{
-				field.Invalid(field.NewPath("spec", "healthCheckNodePort"), 30000, "may only be used with another type")})
+			rejectForForeignField(s, "try Service")
 			next, err := reconcileOnce(t, r)
 			if err != nil {
 				t.Fatal(err)

@@ -3,6 +3,7 @@ package application
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -51,8 +52,10 @@ func TestServiceTargetsTheNumberOfARenamedPortWhileOldPodsServe(t *testing.T) {
 	}
 }
 
-// Once the spec is invalid, only the operator's memory has the Service for the new pods.
-func TestServiceFollowsARolloutAfterTheSpecHasBecomeInvalid(t *testing.T) {
+// invalidSpecAfterRollout moves the pods to a new port, while the Service still targets the old one and the spec becomes invalid.
+// It also returns the result of serveRollout.
+func invalidSpecAfterRollout(t *testing.T) (testUser, *[]string) {
+	t.Helper()
 	r, s, app := renamedPort(t)
 	app.Spec.Port, app.Spec.ServicePort = new(int32(9090)), new(int32(8080))
 	targets := serveRollout(t, s)
@@ -62,8 +65,29 @@ func TestServiceFollowsARolloutAfterTheSpecHasBecomeInvalid(t *testing.T) {
 
 	app.Spec.Deployment = fixture.RawJSON(`{"spec": {"unknown": 1}}`)
 	s.cached["Deployment"].(*appsv1.Deployment).Status = fixture.Deployment().Status
-	if _, err := reconcileOnce(t, r); err != nil || fmt.Sprint(*targets) != "[app http]" {
-		t.Errorf("after the rollout: targets %v, %v", *targets, err)
+	return testUser{t, r, s}, targets
+}
+
+// Once the spec is invalid, only the operator's memory has the Service for the new pods.
+func TestServiceFollowsARolloutOnceAfterTheSpecHasBecomeInvalid(t *testing.T) {
+	user, targets := invalidSpecAfterRollout(t)
+	user.reconcile()
+	if fmt.Sprint(*targets) != "[app http]" {
+		t.Errorf("after the rollout: targets %v", *targets)
+	}
+
+	// The earlier spec does not restore a field that is removed later.
+	delete(user.s.cached["Service"].GetLabels(), "app")
+	user.reconcile()
+	user.expectWrites()
+}
+
+func TestStatusSaysThatTheServiceStillReachesTheOldPods(t *testing.T) {
+	r, s, _ := renamedPort(t)
+	serveRollout(t, s)
+	testUser{t, r, s}.reconcile()
+	if message := fixture.Condition(t, s.status, v1alpha1.ConditionSynced).Message; !strings.Contains(message, "keeps reaching the old pods") {
+		t.Errorf("message %q", message)
 	}
 }
 

@@ -74,3 +74,25 @@ func TestRetiredAutoscalerIsPinnedOnceAndDeletedAfterADelay(t *testing.T) {
 		}
 	}
 }
+
+func TestRetiredAutoscalerIsPinnedAgain(t *testing.T) {
+	for name, event := range map[string]func(testUser){
+		"for a new spec": func(user testUser) { user.spec().ConflictPolicy = v1alpha1.ConflictYield },
+		"after its deletion has failed": func(user testUser) {
+			user.s.failsOnce[deleteAutoscaler] = fixture.DeniedByRBAC()
+			user.wait(time.Minute)
+			user.wait(user.reconcile())
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, s, _ := withRetiredAutoscaler(t)
+			user := testUser{t, r, s}
+			if next := user.reconcile(); next != 2*time.Second {
+				t.Errorf("the deletion is due in %s", next)
+			}
+			event(user)
+			user.reconcile()
+			user.expectWrites(pinAutoscaler)
+		})
+	}
+}

@@ -1,6 +1,7 @@
 package application
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -44,6 +45,10 @@ type server struct {
 	// fails maps a request to its error. The keys are "cached KIND", "stored KIND" and "foreign KIND" for reads, "list
 	// KIND", "apply KIND", "apply status", "hand over KIND", "try KIND" for a dry run, "patch KIND" and "delete KIND".
 	fails map[string]error
+	// failsOnce is like fails, but each error is returned for only one write.
+	failsOnce map[string]error
+	// uncachedReads lists the kinds that were read from the API server.
+	uncachedReads []string
 	// requests lists the writes in the order in which they were sent.
 	requests []string
 	// uids has the UID that each apply carried, by request.
@@ -70,7 +75,7 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 		}
 	}
 	s := &server{cached: map[string]client.Object{}, stored: map[string]client.Object{},
-		foreign: map[string]client.Object{}, fails: map[string]error{}, uids: map[string]types.UID{},
+		foreign: map[string]client.Object{}, fails: map[string]error{}, failsOnce: map[string]error{}, uids: map[string]types.UID{},
 		versions: map[string]string{}, patches: map[string]string{}, clock: clocktesting.NewFakePassiveClock(fixture.Start)}
 	s.cached["Application"], s.stored["Application"] = fixture.App(), fixture.App()
 	recorder := &fixture.Recorder{T: t}
@@ -175,6 +180,9 @@ func (s *server) reader(
 		if metadata, ok := into.(*metav1.PartialObjectMetadata); ok {
 			kind = metadata.Kind
 		}
+		if where == "stored" {
+			s.uncachedReads = append(s.uncachedReads, kind)
+		}
 		if err := s.fails[where+" "+kind]; err != nil {
 			return err
 		}
@@ -218,7 +226,8 @@ func (s *server) apply(request string, config runtime.ApplyConfiguration) error 
 // UID in object, as a response would.
 func (s *server) write(request string, object *unstructured.Unstructured) error {
 	s.requests = append(s.requests, request)
-	if err := s.fails[request]; err != nil {
+	if err := cmp.Or(s.failsOnce[request], s.fails[request]); err != nil {
+		delete(s.failsOnce, request)
 		return err
 	}
 	if object != nil {

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -111,4 +112,21 @@ func TestDesiredStateIsNotRebuiltWithoutService(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectRequests(t, s)
+}
+
+// The status compares each intent with its child again, which a child that matches exactly does not need.
+func TestResultOfAnExactlyMatchingChildHasNoIntent(t *testing.T) {
+	r, s := appAtRest(t, false)
+	app := s.cached["Application"].(*v1alpha1.Application)
+	addVariable(s)
+	synced, err := r.Children.Sync(t.Context(), app, desiredBy(t, r, app), &child.Memory{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if deployment := synced.Results[0]; deployment.Intent == nil {
+		t.Error("the Deployment has an additional variable, but no intent")
+	}
+	if service := synced.Results[1]; service.Intent != nil {
+		t.Error("the Service matches exactly, but has an intent")
+	}
 }

@@ -45,15 +45,3 @@ func TestLastKnownReplicaCountComesFromDeploymentOrStatus(t *testing.T) {
 		}
 	}
 }
-
-// A child that existed is read from the API server when the caches miss it. Those reads must stop once the child is gone.
-func TestChildIsRememberedUntilItsDeletionIsConfirmed(t *testing.T) {
-	set := new(Syncer).newSet(t.Context(), fixture.App(), &Desired{}, &Memory{})
-	c := set.byID(desired.DeploymentID)
-	if set.observe(c, fixture.Deployment()); !c.mem.exists {
-		t.Error("the child is not recorded")
-	}
-	if set.observe(c, nil); c.mem.exists {
-		t.Error("the child is still recorded")
-	}
-}

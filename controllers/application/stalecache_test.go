@@ -1,0 +1,122 @@
+package application
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+// loseRaceToStatusWrite makes the next write of a kind fail, because the API server has a newer version with the same content.
+func loseRaceToStatusWrite(s *server, verb, kind string) {
+	newer := s.cached[kind].DeepCopyObject().(client.Object)
+	newer.SetResourceVersion("201")
+	s.stored[kind] = newer
+	s.failsOnce[verb+" "+kind] = fixture.StaleVersion()
+}
+
+func TestApplyAfterALostLockUsesTheStoredVersionWhileTheCacheIsStale(t *testing.T) {
+	user := userAtRest(t)
+	loseRaceToStatusWrite(user.s, "apply", "Deployment")
+	user.s.stored["Deployment"].SetAnnotations(map[string]string{"edited": "yes"})
+	user.spec().Image = "web:2"
+	user.reconcile()
+	user.expectWrites("apply Deployment")
+
+	user.reconcile()
+	if got := user.s.versions["apply Deployment"]; got != "201" {
+		t.Errorf("applied at resourceVersion %q, want 201", got)
+	}
+}
+
+// The write may have been stored. The next spec could match the cached child, and would then leave that write in place.
+func TestNewSpecAfterAnUnansweredWriteReadsTheChildOnce(t *testing.T) {
+	for request, prepare := range map[string]func(*testing.T) testUser{
+		"apply Deployment": func(t *testing.T) testUser {
+			user := userAtRest(t)
+			user.spec().Image = "web:2"
+			return user
+		},
+		"delete Service": func(t *testing.T) testUser {
+			user := userAtRest(t)
+			user.spec().Expose = ""
+			return user
+		},
+		"apply Service": func(t *testing.T) testUser {
+			user, _ := invalidSpecAfterRollout(t)
+			return user
+		},
+		pinAutoscaler: func(t *testing.T) testUser {
+			r, s, _ := withRetiredAutoscaler(t)
+			return testUser{t, r, s}
+		},
+	} {
+		t.Run(request, func(t *testing.T) {
+			user := prepare(t)
+			_, kind, _ := strings.Cut(request, " ")
+			expectRead := func(when string, want bool) {
+				t.Helper()
+				user.reconcile()
+				if got := slices.Contains(user.s.uncachedReads, kind); got != want {
+					t.Errorf("%s: read %v from the API server", when, user.s.uncachedReads)
+				}
+			}
+			user.s.fails[request] = fixture.StatusError(504, "Timeout", "no response")
+			user.reconcile()
+			expectRead("with the same spec", false)
+
+			clear(user.s.fails)
+			user.spec().ConflictPolicy = v1alpha1.ConflictYield
+			expectRead("with a new spec", true)
+			expectRead("once the cache has proved current", false)
+		})
+	}
+}
+
+func TestMissingChildIsReadFromTheAPIServerOnlyUntilItsDeletionIsConfirmed(t *testing.T) {
+	user := userAtRest(t)
+	delete(user.s.cached, "Service")
+	delete(user.s.stored, "Service")
+	user.s.fails["apply Service"] = fixture.OverQuota()
+	for _, want := range []bool{true, false} {
+		user.reconcile()
+		if slices.Contains(user.s.uncachedReads, "Service") != want {
+			t.Errorf("read %v, want the Service: %t", user.s.uncachedReads, want)
+		}
+	}
+}
+
+func TestRepeatAfterAStatusWriteDoesNotRepeatTheDryRunOfALaterChild(t *testing.T) {
+	for name, response := range map[string]error{
+		"the dry run has passed":              nil,
+		"a webhook does not support dry runs": apierrors.NewBadRequest(`admission webhook "old" does not support dry run`),
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, s, _ := renamedPort(t)
+			user := testUser{t, r, s}
+			s.fails["try Service"] = response
+			loseRaceToStatusWrite(s, "apply", "Deployment")
+			user.reconcile()
+			user.expectWrites("try Service", "apply Deployment", "apply Deployment", "apply Service")
+			if got := s.versions["apply Deployment"]; got != "201" {
+				t.Errorf("applied at resourceVersion %q, want 201", got)
+			}
+		})
+	}
+}
+
+func TestWriteAfterARepeatedPatchIsChargedToTheBudget(t *testing.T) {
+	user := userAtRest(t)
+	endHotfix(user)
+	user.r.WriteBudget.Burst = 1
+	user.spec().MinReadySeconds = 5
+	loseRaceToStatusWrite(user.s, "patch", "Deployment")
+	user.reconcile()
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonThrottled, "patch Deployment", "patch Deployment")
+}

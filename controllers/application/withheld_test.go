@@ -1,0 +1,96 @@
+package application
+
+import (
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+// endHotfix makes the next reconcile drop a claim of kubectl on the image.
+func endHotfix(user testUser) {
+	user.spec().HotfixPolicy = v1alpha1.HotfixAbsorb
+	claimInTemplate(user.s, "kubectl-set", `{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}`)
+}
+
+// withDeniedPatch returns a user whose hotfix has ended, while a policy denies the patch that drops its claim.
+func withDeniedPatch(t *testing.T) testUser {
+	t.Helper()
+	user := userAtRest(t)
+	endHotfix(user)
+	user.s.fails["patch Deployment"] = fixture.DeniedByAdmissionPolicy()
+	user.reconcile()
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonSynced, "patch Deployment")
+	return user
+}
+
+func TestDeniedPatchOfClaimsIsRepeatedOnlyAfterAChange(t *testing.T) {
+	user := withDeniedPatch(t)
+	user.reconcile()
+	user.expectWrites()
+
+	user.s.cached["Deployment"].SetAnnotations(map[string]string{"edited": "yes"})
+	user.reconcile()
+	user.expectWrites("patch Deployment")
+}
+
+func TestWithheldPatchOfClaimsIsStoredOnceBeforeTheNextRelease(t *testing.T) {
+	for name, c := range map[string]struct {
+		firstResponse error
+		want          []string
+	}{
+		"the policy is gone": {want: []string{"patch Deployment", "apply Deployment"}},
+		"the patch is withheld once more": {
+			firstResponse: fixture.DeniedByAdmissionPolicy(),
+			want:          []string{"patch Deployment", "try Deployment", "patch Deployment", "apply Deployment"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			user := withDeniedPatch(t)
+			clear(user.s.fails)
+			user.s.failsOnce["patch Deployment"] = c.firstResponse
+			user.spec().MinReadySeconds = 5
+			user.reconcile()
+			user.expectWrites(c.want...)
+			if got := user.s.versions["apply Deployment"]; got == user.s.cached["Deployment"].GetResourceVersion() {
+				t.Errorf("applied at resourceVersion %s, which the patch has replaced", got)
+			}
+		})
+	}
+}
+
+func TestDeniedPatchOfClaimsBlocksOnlyAReleaseOfTheClaimedField(t *testing.T) {
+	user := withDeniedPatch(t)
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.MinReadySeconds = 5 })
+	if !user.s.received("apply Deployment") {
+		t.Errorf("another field: requests %v", user.s.requests)
+	}
+
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Image = "web:2" })
+	if user.s.received("apply Deployment") || !strings.Contains(user.s.status.Message, "first correct the violation") {
+		t.Errorf("the claimed field: requests %v, message %q", user.s.requests, user.s.status.Message)
+	}
+}
+
+func TestWithheldPatchOfClaimsIsForgottenOnceTheClaimsAreGone(t *testing.T) {
+	for name, isPatched := range map[string]bool{"the operator has dropped them": true, "a user has removed them": false} {
+		t.Run(name, func(t *testing.T) {
+			user := withDeniedPatch(t)
+			clear(user.s.fails)
+			removeClaims := func() { storeDeployment(t, user.s, func(*appsv1.Deployment) {}) }
+			if !isPatched {
+				removeClaims()
+			}
+			user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.ConflictPolicy = v1alpha1.ConflictYield })
+			removeClaims()
+
+			user.r.Intents.Types = nil // building the desired state would panic
+			user.reconcile()
+			user.expectWrites()
+		})
+	}
+}
