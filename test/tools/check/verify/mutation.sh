@@ -3,6 +3,7 @@
 # Mutates FILES randomly chosen files of the operator, one expression at a time, and lists the mutants that survive the
 # package's unit tests. With a COMMIT, it instead mutates the lines that have changed since then, also in the plugin's model, and
 # also lists the lines that the package's unit tests do not cover.
+# The packages in controllers/internal also get the tests of controllers/application, which drive them through whole reconciles.
 # Fails if less than 90% are killed. Mutants that time out or are listed in survivors.txt do not count.
 set -eu
 seed=$1 count=$2 since=${3:-}
@@ -21,6 +22,18 @@ tar -c --exclude='./.*' --exclude=./bin . | tar -x -C "$copy"
 cd "$copy"
 # With a cached test result, Gremlins would measure a near-zero duration and then time out every real run.
 export GOFLAGS="${GOFLAGS:-} -short -vet=off -count=1 -ldflags=-s"
+
+# Gremlins tests either the mutated package or the whole module, so a wrapper of go adds the package in ALSO_TEST.
+mkdir .wrapper
+cat >.wrapper/go <<'END'
+#!/bin/sh
+[ "$1" != test ] || set -- "$@" ${ALSO_TEST:+"$ALSO_TEST"}
+exec "$REAL_GO" "$@"
+END
+chmod +x .wrapper/go
+REAL_GO=$(command -v go)
+module=$(go list -m)
+export REAL_GO ALSO_TEST PATH="$copy/.wrapper:$PATH"
 
 sources() {
 	find applyconfigs/*/*.go applyconfigs/internal/*/ controllers "$@" -name '*.go' ! -name '*_test.go' ! -name 'zz_generated*' ! -name doc.go \
@@ -45,7 +58,11 @@ fi
 
 sed 's|/[^/]*$||' chosen | sort -u | while read -r folder; do
 	echo "mutation: $folder" >&2
-	set -- --exclude-files=/ ${since:+"--diff=$since"}
+	case $folder in
+	controllers/internal/*) ALSO_TEST=$module/controllers/application ;;
+	*) ALSO_TEST= ;;
+	esac
+	set -- --coverpkg="$module/$folder" --exclude-files=/ ${since:+"--diff=$since"}
 	for file in "$folder"/*.go; do
 		grep -Fxq "$file" chosen || set -- "$@" --exclude-files="^${file##*/}\$"
 	done
