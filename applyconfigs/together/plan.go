@@ -43,6 +43,8 @@ type Input struct {
 	Replicas *int32
 	// Resume plans a paused Application as it will be planned once it is resumed.
 	Resume bool
+	// KeepClaims plans with the live claims of all managers, for a caller that cannot patch managedFields.
+	KeepClaims bool
 }
 
 // Planned is the operator's next action for one child.
@@ -107,7 +109,7 @@ func Ignores(app *v1alpha1.Application, row *desired.Child, live metav1.Object) 
 func (in *Input) migrated() (ownership.Object, error) {
 	live := in.Live
 	isPaused := in.App.Spec.Paused && !in.Resume
-	if live == nil || isPaused {
+	if live == nil || isPaused || in.KeepClaims {
 		return live, nil
 	}
 	folded, err := takeover.Fold(live, sets.List(record.Former(live, in.LegacyManagers)), record.Operator)
@@ -136,18 +138,20 @@ func (in *Input) migrated() (ownership.Object, error) {
 	}
 
 	// One-time managers lose the values that the spec has. A spec that omits a field has its default.
-	live, err = takeover.DropDefaults(in.Types, in.Intent, live, in.isOneTime)
+	losesClaims := func(m managedfields.Manager) bool { return IsOneTime(in.App, in.OneTimeManagers, m) }
+	live, err = takeover.DropDefaults(in.Types, in.Intent, live, losesClaims)
 	if err != nil {
 		return nil, err
 	}
-	live, _, err = takeover.TakeEqual(in.Types, in.Intent, live, in.isOneTime)
+	live, _, err = takeover.TakeEqual(in.Types, in.Intent, live, losesClaims)
 	return live, err
 }
 
-// isOneTime reports whether a manager loses its claims on the values that the spec has.
-func (in *Input) isOneTime(m managedfields.Manager) bool {
-	isAbsorbed := in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb && m.IsOneTime()
-	return isAbsorbed || record.IsOneTime(m, in.OneTimeManagers)
+// IsOneTime reports whether a manager loses its claims on the values that an Application's spec has. listed are the names in the
+// operator's --one-time-field-managers.
+func IsOneTime(app *v1alpha1.Application, listed []string, m managedfields.Manager) bool {
+	isAbsorbed := app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb && m.IsOneTime()
+	return isAbsorbed || record.IsOneTime(m, listed)
 }
 
 // startReplicas returns the count with which a new Deployment starts if the spec sets none. For an existing one, it is

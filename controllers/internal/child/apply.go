@@ -13,103 +13,93 @@ import (
 
 // apply sends the writes for one child, or records why it sends none.
 func (s *Set) apply(ctx context.Context, c *child) error {
-	if c.plan == nil {
+	if !c.hasPlan() {
 		return s.prune(ctx, c)
 	}
-	if err := s.bridge(c); err != nil {
+
+	// Adapt the plan to the running pods: a Service keeps reaching them, and the values that admission has chosen stay.
+	plan, err := s.bridge(c, c.plan)
+	if err != nil {
 		return err
 	}
-	proceed, err := s.checkPlan(ctx, c)
-	if err != nil || !proceed {
+	plan, onlyMutated, err := s.keepMutations(c, plan)
+	if err != nil {
 		return err
 	}
-	if c.isPatchWithheld && len(c.plan.Steps) > 0 {
-		if err := s.sendWithheld(ctx, c); err != nil {
-			return err
-		}
+	c.setPlan(plan)
+
+	// Decide whether its steps are sent now.
+	switch {
+	case len(plan.Steps) == 0:
+		// Execute sends nothing, and fills the memo.
+	case onlyMutated:
+		plan, err = s.recheckMutations(ctx, c, plan)
+	case s.app.Spec.Paused:
+		c.result.Outcome = outcome.Paused
+	case s.keepsBeingReordered(c):
+		c.result.Outcome = outcome.Unordered
+	default:
+		err = s.prepareWrite(ctx, c)
+	}
+	if err != nil || c.decided() {
+		return err
 	}
 
+	// Store the managedFields that the plan assumes, and apply.
+	plan, err = s.sendWithheld(ctx, c, plan)
+	if err != nil {
+		return err
+	}
+	c.setPlan(plan)
 	ctx = apiwarning.Collect(ctx, &c.result.Warnings)
-	result, err := s.Applier.Execute(ctx, c.plan, s.options(ctx, c, applySpec))
+	result, err := s.Applier.Execute(ctx, c.plan.Plan, s.options(ctx, c, applySpec))
 	return s.recordApply(c, result, err)
 }
 
-// checkPlan reports whether the plan of a child may be executed now. If not, the child has its outcome, or there is an error.
-func (s *Set) checkPlan(ctx context.Context, c *child) (proceed bool, err error) {
-	if len(c.plan.Steps) == 0 {
-		return true, nil // Execute sends nothing, and fills the memo
-	}
-
-	// Keep the values that a mutating webhook has chosen, so that the apply does not replace the pods for them.
-	preserve, onlyMutated, err := s.matchMutations(c)
-	if err != nil {
-		return false, err
-	}
-	c.preserve = preserve
-
-	switch {
-	case onlyMutated:
-		return s.recheckMutations(ctx, c)
-	case s.app.Spec.Paused:
-		c.skip(outcome.Paused)
-		return false, nil
-	case s.keepsBeingReordered(c):
-		c.skip(outcome.Unordered)
-		return false, nil
-	}
-	return s.admitTogether(ctx, c)
-}
-
-// admitTogether reports whether a child may be written without waiting for another one, and charges the write.
-func (s *Set) admitTogether(ctx context.Context, c *child) (proceed bool, err error) {
+// prepareWrite charges the write of a child. If the child has to wait for another one, it sets the outcome instead.
+func (s *Set) prepareWrite(ctx context.Context, c *child) error {
 	// Check the other children without a request. One whose retry is not due counts as failed.
 	v, err := s.check(c)
 	if err != nil {
-		return false, err
+		return err
 	}
 	v, err = s.tryLaterChildren(c, v, s.isDue)
 	if err != nil {
-		return false, err
+		return err
 	}
 	if v.wait != "" {
 		c.setWaiting(v.wait)
-		return false, nil
+		return nil
 	}
 
 	// Charge the write budget, and make sure that the cached spec is current.
-	if err := s.admit(pace.Required, c, v.toDryRun...); err != nil {
-		return false, s.keepDiagnosis(c, err)
+	if err := s.chargeWrite(pace.Required, c, v.toDryRun...); err != nil {
+		return s.keepDiagnosis(c, err)
 	}
 	if err := s.confirm(ctx, c); err != nil {
-		return false, err
+		return err
 	}
 
 	// Send dry runs for the later children, so that an invalid spec changes nothing.
 	v, err = s.tryLaterChildren(c, v, func(later *child) bool { return s.passesDryRun(ctx, later) })
 	if err != nil {
-		return false, err
+		return err
 	}
 	if v.wait != "" {
 		c.setWaiting(v.wait)
-		return false, nil
 	}
-	return true, nil
-}
-
-func (c *child) skip(why outcome.Action) {
-	c.result.Outcome = why
-	c.sent = false
+	return nil
 }
 
 // keepDiagnosis keeps reporting the conflicts that only a rejected request can reveal, while the write budget does not
 // allow repeating that request.
 func (s *Set) keepDiagnosis(c *child, err error) error {
 	var throttled *pace.ThrottledError
-	last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+	last, _ := s.recall(c)
 	if !errors.As(err, &throttled) || last.Action == "" ||
 		!slices.ContainsFunc(last.Conflicts, func(c ownership.Conflict) bool { return c.Refused }) {
 		return err
 	}
-	c.recheckAt = s.Clock.Now().Add(throttled.Wait)
+	c.waitsUntil(s.Clock.Now().Add(throttled.Wait))
 	return s.conclude(c, last)
 }

@@ -17,25 +17,31 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// bridge replaces the plan of the Service by one that keeps its endpoints during the rollout of the Deployment.
-func (s *Set) bridge(c *child) error {
-	if c.ID != desired.ServiceID || len(c.plan.Steps) == 0 || s.app.Spec.Paused {
-		return nil
+// bridgeMemory outlasts a spec, because the rollout of that spec goes on even if the next spec cannot be applied.
+type bridgeMemory struct {
+	// final is childPlan.final from the last reconcile in which the Service was in sync.
+	final *ownership.Intent
+}
+
+func (m *bridgeMemory) applied(plan childPlan) { m.final = plan.final }
+
+func (m *bridgeMemory) reachedFinalTargets() { m.final = nil }
+
+// bridge returns a plan with which the Service keeps its endpoints during the rollout of the Deployment.
+func (s *Set) bridge(c *child, plan childPlan) (childPlan, error) {
+	if c.ID != desired.ServiceID || len(plan.Steps) == 0 || s.app.Spec.Paused {
+		return plan, nil
 	}
-	interim, err := s.interim(c, c.plan.Target)
-	if err != nil || interim == c.plan.Target {
-		return err
+	interim, err := s.interim(c, plan.Target)
+	if err != nil || interim == plan.Target {
+		return plan, err
 	}
-	plan, err := s.Applier.Plan(interim, c.live, s.policy())
+	bridged, err := s.Applier.Plan(interim, c.live, s.policy())
 	if err != nil {
-		return err
+		return plan, err
 	}
-	plan.Conflicts = append(plan.Conflicts, c.plan.Conflicts...)
-	c.final = c.plan.Target
-	c.plan = plan
-	c.result.Difference = plan.Difference
-	c.result.Bridged = true
-	return nil
+	bridged.Conflicts = append(bridged.Conflicts, plan.Conflicts...)
+	return childPlan{Plan: bridged, final: plan.Target}, nil
 }
 
 func (s *Set) interim(service *child, target *ownership.Intent) (*ownership.Intent, error) {
@@ -47,7 +53,7 @@ func (s *Set) interim(service *child, target *ownership.Intent) (*ownership.Inte
 // Service. The rollout removes the old pods regardless, so the Service would otherwise lose its endpoints.
 func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if c.result.InSync() {
-		c.mem.final = c.final
+		c.mem.bridge.applied(c.plan)
 		return nil
 	}
 	final, err := s.fallback(c)
@@ -75,16 +81,19 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if len(plan.Steps) == 0 || plan.Difference.Changed.Empty() {
 		return nil // an apply that moves no target could only give up claims
 	}
-	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // skip admit: the back-off belongs to the rejected apply
+	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // skip chargeWrite: the back-off belongs to the rejected apply
 		return err
 	}
 	result, err := s.Applier.Execute(ctx, plan, s.options(ctx, c, followPods))
-	s.suspectIfUnanswered(c, err)
 	s.observe(c, result.Object)
-	if err == nil && interim == yielded.Target {
-		c.mem.final = nil
+	if err != nil {
+		c.mem.cache.writeFailedAt(c.cached, s.want, err)
+		return err
 	}
-	return err
+	if interim == yielded.Target {
+		c.mem.bridge.reachedFinalTargets()
+	}
+	return nil
 }
 
 // isRedirected reports whether a Service keeps a selector of another manager that misses the Deployment's pods. Its targets then
@@ -109,18 +118,18 @@ func (s *Set) fallback(c *child) (*ownership.Intent, error) {
 		return nil, nil
 	}
 	if c.result.Intent == nil { // the spec cannot be built
-		return c.mem.final, nil
+		return c.mem.bridge.final, nil
 	}
 	retargeted, err := reach.Retarget(s.Applier.Types, c.result.Intent, c.live, deployment)
-	if err != nil || retargeted != nil || c.mem.final == nil {
+	if err != nil || retargeted != nil || c.mem.bridge.final == nil {
 		return retargeted, err
 	}
 
 	// The pods may belong to an earlier spec, whose rollout is still in progress.
 	if c.result.Outcome == outcome.Waiting {
-		return c.mem.final, nil
+		return c.mem.bridge.final, nil
 	}
-	return reach.Retarget(s.Applier.Types, c.mem.final, c.live, deployment)
+	return reach.Retarget(s.Applier.Types, c.mem.bridge.final, c.live, deployment)
 }
 
 // isHeldBack reports whether a child stays as it is until somebody acts. After any other failure, the retry applies the whole spec.

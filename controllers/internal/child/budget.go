@@ -1,26 +1,22 @@
 package child
 
 import (
-	"context"
 	"crypto/sha256"
 	"errors"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// admit decides whether a write to c may be sent now, and charges it to the write budget. The same charge covers the
+// chargeWrite decides whether a write to c may be sent now, and charges it to the write budget. The same charge covers the
 // dry runs of the later children that depend on the write.
 //
 // The retry of a failed write is not charged: the back-off already limits it, and the budget must not be empty when the
 // write finally succeeds.
-func (s *Set) admit(priority pace.Priority, c *child, toDryRun ...*child) error {
+func (s *Set) chargeWrite(priority pace.Priority, c *child, toDryRun ...*child) error {
 	free, err := s.backOff(c)
 	if err != nil {
 		return err
@@ -29,13 +25,10 @@ func (s *Set) admit(priority pace.Priority, c *child, toDryRun ...*child) error 
 		isRetry, _ := s.backOff(f)
 		free = free || isRetry
 	}
-	if !free && c.repeats == 0 {
-		if err := s.mem.Budget.Spend(priority, s.Clock.Now()); err != nil {
-			return err
-		}
+	if free || c.isRepeating {
+		return nil
 	}
-	c.sent = true
-	return nil
+	return s.mem.Budget.Spend(priority, s.Clock.Now())
 }
 
 // backOff reports whether a write would repeat one that has failed. Until its retry is due, it returns the error of that failure.
@@ -64,45 +57,4 @@ func (s *Set) stateOf(live client.Object, err error) Digest {
 		return sha256.Sum256(append(state[:], live.GetResourceVersion()...))
 	}
 	return state
-}
-
-// confirm checks that the cached Application is current before a write to a child; the child's resourceVersion cannot
-// show that. The check costs a request, so it is made only where a stale Application does harm:
-//
-//   - The first write of a process could revert a later spec that the previous leader has applied.
-//   - An adopted or re-created child would be garbage-collected if its Application is gone. That is harmless for the
-//     first child of a new Application.
-func (s *Set) confirm(ctx context.Context, c *child) error {
-	isFirstChild := c.live == nil && s.app.Status.ObservedGeneration <= 0
-	createsOrAdopts := c.live == nil || !metav1.IsControlledBy(c.live, s.app)
-	// The generation goes back after an etcd restore.
-	isUnconfirmed := c.mem.confirmed == 0 || c.mem.confirmed > s.app.Generation
-
-	var err error
-	if isFirstChild {
-		err = s.checkCurrent(ctx, s.Client)
-	} else if createsOrAdopts || isUnconfirmed {
-		err = s.checkCurrent(ctx, s.APIReader)
-	}
-	if err != nil {
-		return err
-	}
-	c.mem.confirmed = s.app.Generation
-	return nil
-}
-
-// checkCurrent reads the Application again, and returns outcome.ErrStale if it is gone, is being deleted, or has another spec.
-func (s *Set) checkCurrent(ctx context.Context, reader client.Reader) error {
-	current := &v1alpha1.Application{}
-	err := reader.Get(ctx, client.ObjectKeyFromObject(s.app), current, client.UnsafeDisableDeepCopy)
-	if apierrors.IsNotFound(err) {
-		return outcome.ErrStale
-	}
-	if err != nil {
-		return err
-	}
-	if current.UID != s.app.UID || current.Generation != s.app.Generation || !current.DeletionTimestamp.IsZero() {
-		return outcome.ErrStale
-	}
-	return nil
 }

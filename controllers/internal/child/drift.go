@@ -9,15 +9,28 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
+// driftMemory lets the operator tell the changes of other clients from those of the spec.
+type driftMemory struct {
+	// baseline is nil unless the child was in sync with the current spec. Then it lists the yielded and mutated fields.
+	baseline []string
+	// reorders counts how often the order of a list was restored for the current spec.
+	reorders int
+}
+
+func (m *driftMemory) specChanged() { m.baseline = nil }
+
+func (m *driftMemory) specChangedBeyondReplicas() { m.reorders = 0 }
+
 // detectDrift finds and counts the changes of other clients that an apply has reverted. A difference counts only if this process has seen
 // the child in sync with the same spec: another version of the operator may have applied other fields.
 func (s *Set) detectDrift(c *child) {
 	result := c.result
-	before := c.mem.baseline
-	c.mem.baseline = baselineOf(result)
+	before := c.mem.drift.baseline
+	after := baselineOf(result)
+	c.mem.drift.baseline = after
 	reordered := result.Outcome == outcome.Configured && !result.Difference.Reordered.Empty()
 	if reordered && !result.Difference.Untracked {
-		c.mem.reorders++
+		c.mem.drift.reorders++
 	}
 	wasWritten := result.Outcome == outcome.Created || result.Outcome == outcome.Configured
 	if before == nil || !wasWritten {
@@ -26,7 +39,7 @@ func (s *Set) detectDrift(c *child) {
 
 	// A yielded or mutated field differs from the spec anyway, so it is no drift.
 	restored := func(fields *fieldpath.Set) []string {
-		return slices.DeleteFunc(fieldPaths(fields), func(f string) bool { return slices.Contains(before, f) || slices.Contains(c.mem.baseline, f) })
+		return slices.DeleteFunc(fieldPaths(fields), func(f string) bool { return slices.Contains(before, f) || slices.Contains(after, f) })
 	}
 	if result.Outcome == outcome.Created || reordered || len(restored(result.Difference.Changed)) > 0 {
 		s.Metrics.DriftRepaired.WithLabelValues(result.Kind).Inc()
@@ -59,5 +72,5 @@ func (s *Set) keepsBeingReordered(c *child) bool {
 	if !c.plan.Difference.OfOrderAlone() {
 		return false
 	}
-	return c.mem.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested
+	return c.mem.drift.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested
 }

@@ -15,6 +15,8 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
+func (c *child) sentRequest() { c.sent = true }
+
 // log logs the outcome of a child, and counts an apply that was not sent.
 func (s *Set) log(ctx context.Context, c *child) {
 	result, logger := c.result, log.FromContext(ctx)

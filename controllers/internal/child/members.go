@@ -30,6 +30,9 @@ type OptionalKinds interface {
 // newSet returns the children that an Application has or that its spec asks for. An unused optional kind takes no memory.
 func (s *Syncer) newSet(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
 	mem.setSpec(want)
+	if mem.children == nil {
+		mem.children = make([]*childMemory, len(desired.Table)+1)
+	}
 	set := &Set{Syncer: s, app: app, want: want, mem: mem}
 	add := func(row *desired.Child, slot int) *child {
 		if mem.children[slot] == nil {

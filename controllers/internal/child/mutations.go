@@ -1,18 +1,13 @@
 package child
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"maps"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
@@ -72,64 +67,72 @@ func mutationsOf(intent *ownership.Intent, live client.Object, difference owners
 
 var noMutations = map[string]mutation{}
 
+// found records the mutations of a spec, which has that short digest.
+func (m *mutatedApply) found(fields map[string]mutation, spec string) {
+	m.fields = fields
+	m.spec = spec
+}
+
 // rememberMutations records the fields that admission has changed in a child that is in sync.
-func (s *Set) rememberMutations(c *child) (err error) {
-	c.mem.mutated.fields, err = mutationsOf(c.result.Intent, c.live, *c.result.Mutated)
-	c.mem.mutated.spec = ""
-	if len(c.mem.mutated.fields) > 0 {
-		c.mem.mutated.spec = s.want.unscaled.short()
+func (s *Set) rememberMutations(c *child) error {
+	fields, err := mutationsOf(c.result.Intent, c.live, *c.result.Mutated)
+	spec := ""
+	if len(fields) > 0 {
+		spec = s.want.unscaled.short()
 	}
+	c.mem.mutated.found(fields, spec)
 	return err
 }
 
-// matchMutations compares the difference of a plan with the known mutations. It returns the fields of the pod template that keep their live
-// values, and whether the mutations are the whole difference. No field is kept if a new spec replaces the pods anyway.
-func (s *Set) matchMutations(c *child) (preserve *fieldpath.Set, onlyMutated bool, err error) {
+// keepMutations returns a plan in which the mutated fields of the pod template keep their live values, and whether the known
+// mutations are its whole difference. No field is kept if a new spec replaces the pods anyway.
+func (s *Set) keepMutations(c *child, plan childPlan) (_ childPlan, onlyMutated bool, _ error) {
 	isKnownUnmutated := c.mem.mutated.fields != nil && len(c.mem.mutated.fields) == 0
-	if c.live == nil || isKnownUnmutated {
-		return nil, false, nil
+	if len(plan.Steps) == 0 || c.live == nil || isKnownUnmutated {
+		return plan, false, nil
 	}
-	current, err := mutationsOf(c.plan.Target, c.live, c.plan.Difference)
+	current, err := mutationsOf(plan.Target, c.live, plan.Difference)
 	if err != nil {
-		return nil, false, err
+		return plan, false, err
 	}
 	if c.mem.mutated.fields == nil {
-		s.recoverMutations(c, c.plan.Difference, current)
+		s.recoverMutations(c, plan.Difference, current)
 	}
-	preserve, removed := c.mutatedPodFields(current)
-	if err := s.omitEmptyStructs(c, preserve.Union(removed)); err != nil {
-		return nil, false, err
-	}
-	difference := c.plan.Difference
-	current, err = mutationsOf(c.plan.Target, c.live, difference)
+	preserve, removed := c.mem.mutated.podFields(plan.Difference, current)
+	plan.Plan, err = s.omitEmptyStructs(c, plan.Plan, preserve.Union(removed))
 	if err != nil {
-		return nil, false, err
+		return plan, false, err
 	}
-	onlyMutated = len(c.plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutated.fields, current)
+	difference := plan.Difference
+	current, err = mutationsOf(plan.Target, c.live, difference)
+	if err != nil {
+		return plan, false, err
+	}
+	onlyMutated = len(plan.Steps) == 1 && difference.OfValuesAlone() && maps.Equal(c.mem.mutated.fields, current)
 
 	// A new spec may change the pods, or only the order of a list.
 	isNewSpec := c.mem.mutated.spec != s.want.unscaled.short()
 	difference.Changed = difference.Changed.Difference(preserve).Difference(removed)
 	if isNewSpec && reach.ChangesPods(difference) {
-		return nil, false, nil
+		return plan, false, nil
 	}
 	if isNewSpec && onlyMutated {
-		onlyMutated, err = hasLiveOrder(c.plan)
+		onlyMutated, err = hasLiveOrder(plan.Plan)
 	}
-	if preserve.Empty() {
-		return nil, onlyMutated, err
+	if !preserve.Empty() {
+		plan.preserve = preserve
 	}
-	return preserve, onlyMutated, err
+	return plan, onlyMutated, err
 }
 
-// mutatedPodFields returns the fields of the pod template that admission has mutated as before, and those that it has removed.
+// podFields returns the fields of the pod template that admission has mutated as before, and those that it has removed.
 // status.mutationDigest does not cover a removal, but any other client would have taken the field's ownership away too.
-func (c *child) mutatedPodFields(current map[string]mutation) (unchanged, removed *fieldpath.Set) {
+func (m *mutatedApply) podFields(difference ownership.Difference, current map[string]mutation) (unchanged, removed *fieldpath.Set) {
 	unchanged, removed = fieldpath.NewSet(), fieldpath.NewSet()
-	owned := c.plan.Difference.Changed.Difference(c.plan.Difference.Missing)
+	owned := difference.Changed.Difference(difference.Missing)
 	for _, path := range managedfields.LeavesWithin(owned, templatePath) {
 		field := path.String()
-		if c.mem.mutated.fields[field] == current[field] {
+		if m.fields[field] == current[field] {
 			unchanged.Insert(path)
 		}
 		if current[field].isRemoval() {
@@ -139,12 +142,12 @@ func (c *child) mutatedPodFields(current map[string]mutation) (unchanged, remove
 	return unchanged, removed
 }
 
-// omitEmptyStructs plans again if the pod template differs from the spec only by mutations and by empty structs that it lacks.
+// omitEmptyStructs returns another plan if the pod template differs from the spec only by mutations and by empty structs that it lacks.
 // together.Plan omits such structs only if nothing else differs, and it does not know the mutations.
-func (s *Set) omitEmptyStructs(c *child, mutated *fieldpath.Set) error {
-	intent := c.plan.Desired
+func (s *Set) omitEmptyStructs(c *child, plan *ssa.Plan, mutated *fieldpath.Set) (*ssa.Plan, error) {
+	intent := plan.Desired
 	empty := fieldpath.NewSet()
-	for _, path := range managedfields.LeavesWithin(c.plan.Difference.Changed, templatePath) {
+	for _, path := range managedfields.LeavesWithin(plan.Difference.Changed, templatePath) {
 		value, _ := intent.Value(path)
 		if fields, isObject := value.(map[string]any); isObject && len(fields) == 0 {
 			empty.Insert(path)
@@ -152,7 +155,7 @@ func (s *Set) omitEmptyStructs(c *child, mutated *fieldpath.Set) error {
 	}
 	mutated = mutated.Difference(empty)
 	if empty.Empty() || mutated.Empty() {
-		return nil
+		return plan, nil
 	}
 	defaults := intent.Fields().Difference(intent.WithoutDefaults(intent.Fields()))
 
@@ -162,25 +165,24 @@ func (s *Set) omitEmptyStructs(c *child, mutated *fieldpath.Set) error {
 		admitted, err = admitted.WithLive(c.live, mutated)
 	}
 	if err != nil {
-		return err
+		return plan, err
 	}
 	admitted = admitted.WithDefaults(defaults)
 	planned, err := s.planFor(c, admitted, c.live)
 	if err != nil || planned.Apply.Desired == admitted {
-		return err
+		return plan, err
 	}
 
 	// That plan has omitted the structs. Give it the spec's values back.
 	intent, err = planned.Apply.Desired.WithLive(intent.Object(), mutated)
 	if err != nil {
-		return err
+		return plan, err
 	}
 	planned, err = s.planFor(c, intent.WithDefaults(defaults), c.live)
 	if err != nil {
-		return err
+		return plan, err
 	}
-	c.setPlan(planned.Apply)
-	return nil
+	return planned.Apply, nil
 }
 
 // hasLiveOrder reports whether the desired lists are in the same order as the live ones. The plan's own difference does
@@ -195,81 +197,4 @@ func hasLiveOrder(plan *ssa.Plan) (bool, error) {
 		return false, err
 	}
 	return difference.Reordered.Empty(), nil
-}
-
-// recoverMutations restores the mutations from the status after a restart. status.mutationDigest covers the values in the pod template.
-// If the status says that this spec was applied, the other differences can be mutations, too.
-func (s *Set) recoverMutations(c *child, difference ownership.Difference, current map[string]mutation) {
-	spec, digest, recorded := strings.Cut(s.app.Status.MutationDigest, "-")
-	recorded = recorded && c.ID == desired.DeploymentID
-	synced := reportedSync(s.app)
-	switch {
-	case recorded && digest != digestOfMutations(inPodTemplate(current)):
-		// The pod template differs in another way than the status has recorded, so the mutations stay unknown.
-	case synced.Status == metav1.ConditionTrue && difference.OfValuesAlone():
-		c.mem.mutated.fields = reportedMutations(current, synced.Reason, recorded)
-		c.mem.mutated.spec = s.want.unscaled.short()
-	case recorded:
-		c.mem.mutated.fields = inPodTemplate(current)
-		c.mem.mutated.spec = spec
-	}
-}
-
-// reportedMutations returns the differences that count as mutations under a true condition Synced with the given reason. No recheck
-// corrects the pod template, so a difference there counts only if the status is evidence of it.
-func reportedMutations(differences map[string]mutation, reason string, hasDigest bool) map[string]mutation {
-	mutations := maps.Clone(differences)
-	maps.DeleteFunc(mutations, func(field string, m mutation) bool {
-		switch {
-		case !isInPodTemplate(field):
-			return false
-		case m.isRemoval(): // no digest covers it, and a reason such as FieldsYielded takes precedence over FieldsMutated
-			return reason == v1alpha1.ReasonSynced
-		default:
-			return !hasDigest && reason != v1alpha1.ReasonFieldsMutated
-		}
-	})
-	return mutations
-}
-
-// mutationDigest returns the value of status.mutationDigest: the digests of the spec and of the mutations of its pod template.
-func (s *Set) mutationDigest() string {
-	c := s.byID(desired.DeploymentID)
-	switch podMutations := inPodTemplate(c.mem.mutated.fields); {
-	case c.result.Live == nil && !c.result.ReadFailed:
-		return ""
-	case c.mem.mutated.fields == nil || c.result.ReadFailed:
-		return s.app.Status.MutationDigest
-	case len(podMutations) > 0:
-		return c.mem.mutated.spec + "-" + digestOfMutations(podMutations)
-	default:
-		return ""
-	}
-}
-
-// inPodTemplate returns the mutations that set a value in the pod template. It omits removed fields, because another
-// client could also have removed them.
-func inPodTemplate(mutations map[string]mutation) map[string]mutation {
-	podMutations := maps.Clone(mutations)
-	maps.DeleteFunc(podMutations, func(field string, m mutation) bool { return !isInPodTemplate(field) || m.isRemoval() })
-	return podMutations
-}
-
-func isInPodTemplate(field string) bool { return strings.HasPrefix(field, templatePath.String()+".") }
-
-func digestOfMutations(mutations map[string]mutation) string {
-	printed := make(map[string]string, len(mutations))
-	for field, m := range mutations {
-		printed[field] = m.printed
-	}
-	return Digest(sha256.Sum256([]byte(fmt.Sprint(printed)))).short() // Sprint sorts the keys
-}
-
-// reportedSync returns the stored condition Synced if it refers to the current generation, and the zero value otherwise.
-func reportedSync(app *v1alpha1.Application) metav1.Condition {
-	if synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced); synced != nil &&
-		synced.ObservedGeneration == app.Generation {
-		return *synced
-	}
-	return metav1.Condition{}
 }

@@ -34,9 +34,9 @@ func (s *Set) options(ctx context.Context, c *child, why purpose) ssa.Options {
 	case trySpec:
 		return ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true}
 	case tryAdmission:
-		return ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: c.preserve, DryRun: true}
+		return ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: c.plan.preserve, DryRun: true}
 	case applySpec:
-		options = ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), Preserve: c.preserve}
+		options = ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), Preserve: c.plan.preserve}
 		if c.result.Bridged {
 			options.Key = "" // do not memoize a result that is valid only during the rollout
 		}
@@ -58,6 +58,7 @@ func (s *Set) options(ctx context.Context, c *child, why purpose) ssa.Options {
 
 	// Count each request. finish logs the outcome of the child's plan, so only the other applies are logged here.
 	options.AfterWrite = func(step *ownership.Intent, action ssa.Action, err error) {
+		c.sentRequest()
 		applied := outcome.OfApply(string(action), err)
 		s.Metrics.Applies.WithLabelValues(c.Kind.Kind, string(applied)).Inc()
 		if err == nil && c.live != nil {

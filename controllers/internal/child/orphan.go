@@ -66,7 +66,7 @@ func (s *Set) orphan(ctx context.Context, c *child) (lost bool, err error) {
 	}
 
 	// This patch is never withheld: without it, the garbage collector deletes the child.
-	if err := s.admit(pace.Required, c); err != nil {
+	if err := s.chargeWrite(pace.Required, c); err != nil {
 		return false, err
 	}
 	if _, err := s.patchOwnership(ctx, c, patch); err != nil {
@@ -91,5 +91,5 @@ func (s *Set) confirmLost(ctx context.Context, c *child, notFound error) (bool, 
 	if len(list.Items) > 0 {
 		return false, notFound
 	}
-	return c.mem.exists || meta.IsStatusConditionTrue(s.app.Status.Conditions, v1alpha1.ConditionSynced), nil
+	return c.mem.cache.exists || meta.IsStatusConditionTrue(s.app.Status.Conditions, v1alpha1.ConditionSynced), nil
 }

@@ -1,9 +1,11 @@
 package child
 
 import (
+	"context"
 	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -14,26 +16,70 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// planAll computes the requests that each child needs, without sending any.
-func (s *Set) planAll() {
+// childPlan is the plan for the apply of a child. A step that adapts it returns a new value; Set.apply shows their order.
+type childPlan struct {
+	*ssa.Plan
+	// final is the desired state after the rollout, if the plan gives a Service an interim state. Otherwise it is nil.
+	final *ownership.Intent
+	// preserve are the fields that are sent with their live values, because admission has chosen those. It may be nil.
+	preserve *fieldpath.Set
+}
+
+// withoutSteps returns a copy of the plan that sends nothing.
+func (p childPlan) withoutSteps() childPlan {
+	p.Plan = new(*p.Plan)
+	p.Steps = nil
+	return p
+}
+
+// basedOn returns a copy of the plan for another version of the child, which has the values and the owners that the plan assumes.
+func (p childPlan) basedOn(live client.Object) childPlan {
+	p.Plan = new(*p.Plan)
+	p.Live = live
+	return p
+}
+
+func (c *child) hasPlan() bool { return c.plan.Plan != nil }
+
+// setPlan makes a plan the one that the status and the checks of other children see.
+func (c *child) setPlan(plan childPlan) {
+	c.plan = plan
+	c.result.Conflicts = plan.Conflicts
+	c.result.Difference = plan.Difference
+	c.result.Bridged = plan.final != nil
+}
+
+// planAll migrates and plans each child. Its only writes are patches of managedFields.
+func (s *Set) planAll(ctx context.Context) {
 	for _, c := range s.children {
 		if c.decided() {
 			continue
 		}
-		if err := s.plan(c); err != nil {
+		if err := s.plan(ctx, c); err != nil {
 			c.result.Fail(err)
 		}
 	}
 }
 
 // plan sets the plan of one child or, if no request is needed or allowed, its outcome.
-func (s *Set) plan(c *child) error {
+func (s *Set) plan(ctx context.Context, c *child) error {
 	if !c.Wanted(s.app) && c.result.Live == nil {
 		c.result.Outcome = outcome.Unwanted
 		return nil
 	}
-	// A current memo implies that the Application may still write the object, because its metadata is unchanged.
+
+	// Take over the fields of former managers.
+	found := c.live
 	known, current := s.recall(c)
+	planned, err := s.migrate(ctx, c, current)
+	if err != nil {
+		return err
+	}
+	if c.live != found {
+		known, current = s.recall(c)
+	}
+
+	// A current memo implies that the Application may still write the object, because its metadata is unchanged.
 	if current && known.Exact {
 		return s.conclude(c, known)
 	}
@@ -49,17 +95,21 @@ func (s *Set) plan(c *child) error {
 	if wait, until := together.RestoreWait(s.app, s.Clock.Now()); wait != "" && c.live == nil {
 		c.result.Outcome = outcome.Restoring
 		c.result.Message = "A missing child " + wait // the status has this message only once
-		c.recheckAt = until
+		c.waitsUntil(until)
 		return nil
 	}
 
-	planned := c.planned
 	if planned == nil {
 		planned, err = s.planFor(c, intents[c.ID], c.live)
 		if err != nil {
 			return err
 		}
 	}
+	return s.usePlanned(c, intents[c.ID], planned)
+}
+
+// usePlanned gives a child the plan of together.Plan or, if the child may not be written, its outcome.
+func (s *Set) usePlanned(c *child, intent *ownership.Intent, planned *together.Planned) error {
 	switch {
 	case planned.Prune:
 		return nil // apply deletes a child that has neither a plan nor an outcome
@@ -98,38 +148,21 @@ func (s *Set) plan(c *child) error {
 		}
 	}
 
-	c.result.Intent = intents[c.ID]
+	c.result.Intent = intent
 	c.result.Live = c.live
-	c.setPlan(planned.Apply)
+	c.setPlan(childPlan{Plan: planned.Apply})
 	return nil
 }
 
-func (c *child) setPlan(plan *ssa.Plan) {
-	c.plan = plan
-	c.result.Conflicts = plan.Conflicts
-	c.result.Difference = plan.Difference
-}
-
-// recalled is the memo's result for one version of a child.
-type recalled struct {
-	of        client.Object
-	result    ssa.Result
-	isCurrent bool
-}
-
-// recall returns the memo's result for the live child. It computes the child's digest only once.
+// recall returns the memo's result for the live child.
 func (s *Set) recall(c *child) (result ssa.Result, isCurrent bool) {
-	if c.live == nil || c.recalled.of != c.live {
-		c.recalled.result, c.recalled.isCurrent = s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
-		c.recalled.of = c.live
-	}
-	return c.recalled.result, c.recalled.isCurrent
+	return s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
 }
 
 // planFor plans the apply to one version of a child. The plan assumes that a withheld patch precedes the apply.
 func (s *Set) planFor(c *child, intent *ownership.Intent, live client.Object) (*together.Planned, error) {
 	planned, err := together.Plan(s.inputFor(c, intent, c.withheldOwners(live)))
-	if err == nil && planned.Apply != nil && c.isPatchWithheld {
+	if err == nil && planned.Apply != nil && c.withheld != nil {
 		planned.Apply.Live = live // the status must show the real owners
 	}
 	return planned, err

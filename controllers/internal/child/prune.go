@@ -14,7 +14,7 @@ import (
 func (s *Set) prune(ctx context.Context, c *child) error {
 	switch {
 	case s.app.Spec.Paused:
-		c.skip(outcome.Paused)
+		c.result.Outcome = outcome.Paused
 		return nil
 	case c.Scaler != nil: // pin the autoscaler even if its deletion has to wait
 		if wait, err := s.retire(ctx, c); wait {
@@ -30,7 +30,7 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		return nil
 	}
 
-	if err := s.admit(pace.Required, c); err != nil {
+	if err := s.chargeWrite(pace.Required, c); err != nil {
 		return err
 	}
 	// Always confirm the spec with the API server, because a Service that is deleted by mistake loses its address.
@@ -42,7 +42,7 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		options = append(options, client.DisableReadYourWritesConsistency) // the cache does not have the object, and never sees its deletion
 	}
 	if err := s.Applier.Delete(ctx, s.app, c.live, options...); err != nil {
-		s.suspectIfUnanswered(c, err)
+		c.mem.cache.writeFailedAt(c.cached, s.want, err)
 		return err // retry even after a 404, until the cache confirms the deletion
 	}
 	c.result.Outcome, c.result.Live = outcome.Deleted, nil

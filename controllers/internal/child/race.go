@@ -11,29 +11,23 @@ import (
 // maxRaces bounds how often a request is repeated at once after it has lost a race to a status write.
 const maxRaces = 3
 
-// prepareRepeat reports whether a write that has ended with err is to be repeated at once, and then plans it again.
+// despiteStatusWrites calls write, and calls it again with a new plan if it has lost a race to a status write.
 //
 // Each write carries the child's resourceVersion. During a rollout, the controllers of the children keep writing their status,
 // and each such write makes that optimistic lock fail. If nothing but the status has changed, the write is repeated without a further
 // charge to the write budget. Any other change, such as a deletion or a removed owner reference, is left to the next reconcile.
-func (s *Set) prepareRepeat(ctx context.Context, c *child, err error) bool {
-	onlyStatusChanged := false
-	if apierrors.IsConflict(err) && c.repeats < maxRaces {
-		onlyStatusChanged = s.refresh(ctx, c)
-	}
-	if !onlyStatusChanged {
-		c.repeats = 0
-		return false
-	}
-	c.repeats++
-	return true
-}
-
-// despiteStatusWrites calls write, and calls it again as long as prepareRepeat allows.
 func (s *Set) despiteStatusWrites(ctx context.Context, c *child, write func() error) error {
 	err := write()
-	for s.prepareRepeat(ctx, c, err) {
+	for range maxRaces {
+		if !apierrors.IsConflict(err) {
+			break
+		}
+		if onlyStatusChanged := s.refresh(ctx, c); !onlyStatusChanged {
+			break
+		}
+		c.isRepeating = true
 		err = write()
+		c.isRepeating = false
 	}
 	return err
 }
@@ -52,14 +46,12 @@ func (s *Set) refresh(ctx context.Context, c *child) bool {
 	if !hasSameContent {
 		return false
 	}
-	if c.plan != nil {
+	if c.hasPlan() {
 		planned, err := s.planFor(c, c.result.Intent, live)
 		if err != nil || planned.Apply == nil {
 			return false
 		}
-		c.plan = planned.Apply
-		c.final = nil
-		c.result.Bridged = false
+		c.setPlan(childPlan{Plan: planned.Apply})
 	}
 	if found := c.result.Found; found != nil && found.GetGeneration() == live.GetGeneration() {
 		c.result.Found = live // its status may show a complete rollout, which the repeated write is about to hide

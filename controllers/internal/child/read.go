@@ -82,7 +82,7 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	live := c.Kind.New()
 	err = caches.Own.Get(ctx, key, live, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) {
-		mayBeMissed := c.mem.exists || s.app.Spec.Paused
+		mayBeMissed := c.mem.cache.exists || s.app.Spec.Paused
 		if wanted && mayBeMissed {
 			return s.readUncached(ctx, c)
 		}
@@ -105,23 +105,11 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 
 	// Trust the cached version, unless an earlier request has shown that it may be stale.
 	c.cached = live.GetResourceVersion()
-	if c.cached != c.mem.suspect.version {
-		c.mem.suspect = suspectVersion{}
-	} else if c.mem.suspect.unansweredSpec != s.want.key() {
+	if c.mem.cache.doubts(c.cached, s.want) {
 		return s.readDespiteCache(ctx, c)
 	}
 	live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)
 	return live, nil
-}
-
-// suspectIfUnanswered marks the cached version of a child as suspect if a failed write may have been stored nevertheless.
-func (s *Set) suspectIfUnanswered(c *child, err error) {
-	if err == nil || apierrors.IsConflict(err) || c.mem.suspect.version == c.cached {
-		return
-	}
-	if class := outcome.Classify(err); class == outcome.FailureTransient || class == outcome.FailureServer {
-		c.mem.suspect = suspectVersion{version: c.cached, unansweredSpec: s.want.key()}
-	}
 }
 
 // readDespiteCache reads a child whose cached version is suspect from the API server. If that version proves to be current, it is
@@ -129,7 +117,7 @@ func (s *Set) suspectIfUnanswered(c *child, err error) {
 func (s *Set) readDespiteCache(ctx context.Context, c *child) (client.Object, error) {
 	live, err := s.readUncached(ctx, c)
 	if err == nil && live != nil && live.GetResourceVersion() == c.cached {
-		c.mem.suspect = suspectVersion{}
+		c.mem.cache.provedCurrent()
 	}
 	return live, err
 }
@@ -150,10 +138,10 @@ func (s *Set) observe(c *child, live client.Object) {
 	controlled := live != nil && metav1.IsControlledBy(live, s.app)
 	c.live = live
 	if live == nil {
-		c.mem.exists = false
+		c.mem.cache.foundNoChild()
 	}
 	if controlled {
-		c.mem.exists = true
+		c.mem.cache.foundChild()
 		c.result.Live = live
 	}
 	if deployment, ok := live.(*appsv1.Deployment); ok && controlled {

@@ -19,25 +19,25 @@ import (
 // recheckInterval is the time after which a mutation is checked again. Removing a webhook causes no event.
 const recheckInterval = time.Hour
 
-// recheckMutations is like checkPlan for a child that differs only by known mutations. It keeps the plan's steps only if a dry
-// run shows that a field outside the pod template would get the spec's value.
-func (s *Set) recheckMutations(ctx context.Context, c *child) (proceed bool, err error) {
+// recheckMutations returns the plan for a child that differs only by known mutations. It keeps the steps only if a dry run shows that
+// a field outside the pod template would get the spec's value. During a pause it sets the outcome instead.
+func (s *Set) recheckMutations(ctx context.Context, c *child, plan childPlan) (childPlan, error) {
 	if s.app.Spec.Paused {
-		unchanged := ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference}
-		return false, s.conclude(c, unchanged)
+		unchanged := ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: plan.Conflicts, Remaining: plan.Difference}
+		return plan, s.conclude(c, unchanged)
 	}
 	accepted := false
-	err = s.admit(pace.Deferrable, c)
+	err := s.chargeWrite(pace.Deferrable, c)
 	if err == nil {
 		accepted, err = s.acceptsSpec(ctx, c)
 	}
 	if err != nil && !errors.As(err, new(*pace.ThrottledError)) {
-		return false, err
+		return plan, err
 	}
 	if !accepted {
-		c.plan.Steps, c.sent = nil, false
+		return plan.withoutSteps(), nil
 	}
-	return true, nil
+	return plan, nil
 }
 
 // acceptsSpec sends a dry run, and reports whether admission now mutates fewer fields, and none to a new value, while the pod
@@ -46,7 +46,7 @@ func (s *Set) acceptsSpec(ctx context.Context, c *child) (bool, error) {
 	if err := s.confirm(ctx, c); err != nil {
 		return false, err
 	}
-	result, err := s.Applier.Execute(ctx, c.plan, s.options(ctx, c, tryAdmission))
+	result, err := s.Applier.Execute(ctx, c.plan.Plan, s.options(ctx, c, tryAdmission))
 	switch {
 	case apierrors.IsBadRequest(err), err != nil && outcome.Classify(err) == outcome.FailureForbidden:
 		return false, nil // a denial, or a webhook that does not support dry runs, leaves the child as it is
@@ -79,6 +79,9 @@ func isMutated(difference *ownership.Difference) bool {
 	}
 	return !difference.Changed.Empty() || !difference.Reordered.Empty()
 }
+
+// waitsUntil records that a child has to be reconciled again at a time, although it has not failed.
+func (c *child) waitsUntil(at time.Time) { c.recheckAt = at }
 
 // scheduleRecheck schedules the next check of a mutated child. After an update the check is due at once, because the
 // API server drops some fields when the type of a Service changes, and rejects them only in the next apply.

@@ -21,9 +21,10 @@ func (s *Set) recordApply(c *child, result ssa.Result, err error) error {
 	// Earlier steps of the plan may have been stored, and the failed one too.
 	s.observe(c, result.Object)
 	c.result.Conflicts = result.Conflicts
-	s.suspectIfUnanswered(c, err)
+	c.mem.cache.writeFailedAt(c.cached, s.want, err)
 	if c.live == nil && apierrors.IsConflict(err) { // the object exists, but the caches are stale
-		c.mem.exists, c.mem.confirmed = true, 0
+		c.mem.cache.foundChild()
+		c.mem.confirmed.cacheProvedStale()
 	}
 	return err
 }
@@ -58,10 +59,10 @@ func (c *child) recordRemoved(before, after client.Object) {
 // explainFailure adds conflicts and advice to a failed result, so that the status is the same whether the request was
 // just sent or is waiting for its retry.
 func (s *Set) explainFailure(c *child) {
-	if c.plan == nil {
+	if !c.hasPlan() {
 		return
 	}
-	last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+	last, _ := s.recall(c)
 	wasRejected := last.Action == ""
 	if c.backedOff && wasRejected && len(last.Conflicts) > 0 {
 		c.result.Conflicts = last.Conflicts
@@ -75,7 +76,7 @@ func (s *Set) explainFailure(c *child) {
 
 // isAtOwnershipStep reports whether the next of several steps changes only ownership. A denial of that step concerns the live object.
 func (c *child) isAtOwnershipStep() bool {
-	if c.isPatchWithheld && c.mem.withheld.blocksApply {
+	if c.withheld != nil && c.withheld.blocksApply {
 		return true
 	}
 	if c.live == nil || c.live != c.plan.Live || len(c.plan.Steps) <= 1 {
@@ -92,7 +93,7 @@ func (s *Set) finish(ctx context.Context, c *child) {
 		state = s.stateOf(c.live, c.result.Err)
 		s.explainFailure(c)
 		if outcome.IsStaleVersion(c.result.Err) {
-			c.mem.suspect = suspectVersion{version: c.cached}
+			c.mem.cache.lostLockAt(c.cached)
 		}
 	} else {
 		s.scheduleRecheck(c)
@@ -106,4 +107,10 @@ func (s *Set) finish(ctx context.Context, c *child) {
 		c.result.Intent = nil // the status need not compare the intent with the live object again
 	}
 	s.log(ctx, c)
+}
+
+// isRejected reports whether the API server has found a request invalid or forbidden.
+func isRejected(err error) bool {
+	class := outcome.Classify(err)
+	return class == outcome.FailureForbidden || class == outcome.FailureInvalid
 }

@@ -24,6 +24,8 @@ type pin struct {
 	replicas int64
 }
 
+func (p *pin) specChanged() { p.replicas = 0 }
+
 func (s *Set) isRetiredScaler(c *child) bool {
 	return c.Scaler != nil && c.result.Live != nil && !c.Wanted(s.app)
 }
@@ -56,13 +58,13 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 		return true, err
 	}
 	if len(plan.Steps) > 0 && c.mem.pin.replicas != replicas {
-		if err := s.admit(pace.Required, c); err != nil {
+		if err := s.chargeWrite(pace.Required, c); err != nil {
 			return true, err
 		}
 		result, err := s.Applier.Execute(ctx, plan, s.options(ctx, c, pinAutoscaler))
 		s.observe(c, result.Object)
 		if err != nil {
-			s.suspectIfUnanswered(c, err)
+			c.mem.cache.writeFailedAt(c.cached, s.want, err)
 			return true, err
 		}
 		c.mem.pin = pin{at: s.Clock.Now(), replicas: replicas}
@@ -72,7 +74,7 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	if until := c.mem.pin.at.Add(lateScale); until.After(s.Clock.Now()) {
 		c.result.Outcome = outcome.Terminating
 		c.result.Message = c.result.Describe() + " is about to be deleted"
-		c.recheckAt = until
+		c.waitsUntil(until)
 		return true, nil
 	}
 	c.mem.pin.replicas = 0

@@ -29,18 +29,14 @@ func (s *Syncer) Sync(ctx context.Context, app *v1alpha1.Application, want *Desi
 	}
 
 	// Take over the fields of former managers, and plan every child before the first is applied.
-	set.migrateAll(ctx)
-	set.planAll()
+	set.planAll(ctx)
 
 	// Apply the children in order, so that each sees the results of the earlier ones.
 	results := make([]*outcome.Result, len(set.children))
 	for i, c := range set.children {
 		isAdoption := c.live != nil && !metav1.IsControlledBy(c.live, app)
 		if !c.decided() {
-			err := set.apply(ctx, c)
-			for set.prepareRepeat(ctx, c, err) {
-				err = set.apply(ctx, c)
-			}
+			err := set.despiteStatusWrites(ctx, c, func() error { return set.apply(ctx, c) })
 			if err != nil {
 				c.result.Fail(err)
 			}
@@ -56,9 +52,11 @@ func (s *Syncer) Sync(ctx context.Context, app *v1alpha1.Application, want *Desi
 func (s *Set) followUp(ctx context.Context, c *child, isAdoption bool) {
 	// One-time managers keep their claims until an adoption has succeeded, and those on defaults while fields leave the spec.
 	if isAdoption && c.result.InSync() {
-		s.migrate(ctx, c)
+		if _, err := s.migrate(ctx, c, false); err != nil {
+			c.result.Fail(err)
+		}
 	} else if c.result.Outcome == outcome.Configured && !c.result.Difference.Extra.Empty() {
-		_ = s.storePlannedOwners(ctx, c) // the apply causes another reconcile, which retries and reports a failure
+		_, _ = s.storePlannedOwners(ctx, c, false) // the apply causes another reconcile, which retries and reports a failure
 	}
 	if err := s.followRollout(ctx, c); err != nil {
 		c.result.Fail(err)

@@ -55,13 +55,13 @@ func (s *Set) snapshot(c *child) together.Child {
 		Existed: c.ID == desired.DeploymentID && s.mem.replicas != nil,
 	}
 	if r.Err != nil {
-		isUnanswered := r.Deferred() && c.plan != nil
+		isUnanswered := r.Deferred() && c.hasPlan()
 		snapshot.Invalid = outcome.NeedsNewSpec(r.Err) || isUnanswered
 	}
 	if r.Live == nil && c.live != nil {
 		snapshot.Foreign = c.live
 	}
-	if c.plan != nil && !r.InSync() {
+	if c.hasPlan() && !r.InSync() {
 		snapshot.Steps = c.plan.Steps
 		snapshot.Difference = c.plan.Difference
 		snapshot.Conflicts = c.plan.Conflicts
@@ -100,14 +100,13 @@ func (s *Set) isDue(c *child) bool {
 func (c *child) setWaiting(reason string) {
 	c.result.Outcome = outcome.Waiting
 	c.result.Message = c.result.Describe() + " " + reason
-	c.sent = false
 }
 
 // passesDryRun reports whether the API server would accept the plan of a child. If not, the response decides the child's outcome.
 func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
 	var result ssa.Result
 	err := s.despiteStatusWrites(ctx, c, func() (err error) {
-		result, err = s.Applier.Execute(ctx, c.plan, s.options(ctx, c, trySpec))
+		result, err = s.Applier.Execute(ctx, c.plan.Plan, s.options(ctx, c, trySpec))
 		return err
 	})
 	switch {
@@ -122,7 +121,7 @@ func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
 		c.passed = true
 		return true
 	}
-	c.sent = true
+	c.sentRequest()
 	if err != nil {
 		c.result.Fail(err)
 	}

@@ -1,0 +1,72 @@
+package child
+
+import (
+	"time"
+
+	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/controllers/internal/pace"
+)
+
+// Memory is the state that the process keeps for the children of one Application. The zero value is empty.
+type Memory struct {
+	// Budget bounds the writes to all children.
+	Budget pace.Budget
+
+	// spec and unscaled are the digests of the last reconciled spec.
+	spec, unscaled Digest
+	// replicas is the count of the last known Deployment. A re-created Deployment starts with it.
+	replicas *int32
+	// serving describes the newest pods that were observed as available. The Service must keep reaching them during a rollout.
+	serving *reach.Pods
+	// children has an element for each row of desired.Table, and one for a child with a former name. It is nil for an unused one.
+	children []*childMemory
+}
+
+// childMemory is the state that the process keeps for one child. Each type is declared beside its mechanism.
+type childMemory struct {
+	// memo has the last result of a plan, and retry the last failure.
+	memo  ssa.Memo
+	retry pace.Retry
+
+	cache     cacheTrust
+	confirmed confirmation
+	claims    claimCheck
+	withheld  withheldMemory
+	mutated   mutatedApply
+	bridge    bridgeMemory
+	drift     driftMemory
+	pin       pin
+}
+
+// setSpec drops the state that belongs to an earlier spec. A new replica count alone keeps the counters, because an autoscaler may change it
+// all the time.
+func (m *Memory) setSpec(want *Desired) {
+	if m.spec == want.spec {
+		return
+	}
+	for _, c := range m.children {
+		if c == nil {
+			continue
+		}
+		c.drift.specChanged()
+		c.pin.specChanged()
+		c.retry.ForgetError()
+		if m.unscaled != want.unscaled {
+			c.retry = pace.Retry{}
+			c.drift.specChangedBeyondReplicas()
+		}
+	}
+	m.spec, m.unscaled = want.spec, want.unscaled
+}
+
+// Retries returns the scheduled retry of each child; zero means none.
+func (m *Memory) Retries() []time.Time {
+	times := make([]time.Time, len(m.children))
+	for i, c := range m.children {
+		if c != nil {
+			times[i] = c.retry.At()
+		}
+	}
+	return times
+}
