@@ -16,18 +16,26 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestMutatedChildIsCheckedAgainAtOnceAfterAnUpdateAndThenHourly(t *testing.T) {
+// releaseMutatedImage releases an image that a webhook changes. It also returns the delay until the next reconcile.
+func releaseMutatedImage(t *testing.T) (testUser, time.Duration) {
+	t.Helper()
 	user := userAtRest(t)
 	user.spec().Image = "web:2"
 	user.s.mutate = func(applied []byte) []byte {
 		user.wait(time.Millisecond)
 		return bytes.ReplaceAll(applied, []byte(`"web:2"`), []byte(`"mirror/web:2"`))
 	}
-	if next := user.reconcile(); next == 0 || next > time.Second {
+	next := user.reconcile()
+	storeDeployment(t, user.s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "mirror/web:2" })
+	return user, next
+}
+
+func TestMutatedChildIsCheckedAgainAtOnceAfterAnUpdateAndThenHourly(t *testing.T) {
+	user, next := releaseMutatedImage(t)
+	if next == 0 || next > time.Second {
 		t.Errorf("after the update: next check in %s", next)
 	}
 
-	storeDeployment(t, user.s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "mirror/web:2" })
 	hourly := user.reconcile()
 	user.expectWrites("try Deployment")
 	if hourly < 45*time.Minute || hourly > time.Hour {
@@ -62,4 +70,29 @@ func TestConflictFromARejectionStaysUntilTheBudgetAllowsAnotherRequest(t *testin
 		t.Errorf("next request in %s", next)
 	}
 	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonFieldConflict)
+}
+
+// The webhook is gone by then, so the spec's image or the empty struct would replace the pods.
+func TestMutatedImageStaysInEachRequest(t *testing.T) {
+	for name, change := range map[string]func(testUser){
+		"of the hourly check": func(user testUser) { user.wait(time.Hour) },
+		"after the spec has got an empty struct and a count": func(user testUser) {
+			user.spec().SecurityContext = &corev1.SecurityContext{}
+			user.spec().Replicas = new(int32(2))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			user, _ := releaseMutatedImage(t)
+			var sent []corev1.Container
+			user.s.mutate = func(applied []byte) []byte {
+				sent = append(sent, decodeAs[appsv1.Deployment](t, applied).Spec.Template.Spec.Containers...)
+				return applied
+			}
+			change(user)
+			user.reconcile()
+			if len(sent) != 1 || sent[0].Image != "mirror/web:2" || sent[0].SecurityContext != nil {
+				t.Errorf("sent the containers %+v", sent)
+			}
+		})
+	}
 }

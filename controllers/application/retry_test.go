@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/test/support/fixture"
 )
@@ -174,4 +176,44 @@ func TestReplicaCountSurvivesFailedRecreation(t *testing.T) {
 	if !restored {
 		t.Errorf("the Deployment was re-created with another replica count: %v", s.requests)
 	}
+}
+
+func TestNewReplicaCountIsAppliedAtOnceAfterARejection(t *testing.T) {
+	user := userAtRest(t)
+	user.s.failsOnce["apply Deployment"] = fixture.DeniedByAdmissionPolicy()
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Replicas = new(int32(100)) })
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Replicas = new(int32(10)) })
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonSynced, "apply Deployment")
+}
+
+func TestRetryOfAnUnwantedChildEndsOnceTheChildIsGone(t *testing.T) {
+	r, s, _ := withRetiredAutoscaler(t)
+	user := testUser{t, r, s}
+	r.Children.FormerName = func(context.Context, *v1alpha1.Application, *desired.Child) string { return "former" }
+	s.fails["cached Service"] = fixture.DeniedByRBAC()
+	s.fails[pinAutoscaler] = fixture.DeniedByRBAC()
+	if next := user.reconcile(); next == 0 {
+		t.Fatal("no retry is scheduled")
+	}
+
+	clear(s.fails)
+	r.Children.FormerName = nil
+	delete(s.cached, "HorizontalPodAutoscaler")
+	s.cached["Application"].(*v1alpha1.Application).Status.OptionalChildren = nil
+	if next := user.reconcile(); next != 0 {
+		t.Errorf("retry in %s", next)
+	}
+}
+
+func TestContestedOrderIsRestoredAgainForANewSpec(t *testing.T) {
+	user := userAtRest(t)
+	user.spec().Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}, {Name: "B", Value: new("b")}}
+	storeDeployment(t, user.s, func(d *appsv1.Deployment) { slices.Reverse(d.Spec.Template.Spec.Containers[0].Env) })
+	for range 4 {
+		user.reconcile()
+	}
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonOrderContested)
+
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.ConflictPolicy = v1alpha1.ConflictYield })
+	user.expectWrites("apply Deployment")
 }
