@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
@@ -80,7 +81,8 @@ func (s *Set) sendWithheld(ctx context.Context, c *child, plan childPlan) (child
 		return plan, nil
 	}
 
-	// The patch may replace the pods, so it is not sent for an apply that would be rejected.
+	// The patch may replace the pods, so it is not sent if a dry run shows that the apply would be rejected. That misses a mistake
+	// in a claimed field.
 	if err := s.tryWithLiveClaims(ctx, c, plan); err != nil {
 		return plan, err
 	}
@@ -119,6 +121,10 @@ func (s *Set) tryWithLiveClaims(ctx context.Context, c *child, plan childPlan) e
 	_, err = s.Applier.Execute(ctx, yielding, options)
 	if apierrors.IsConflict(err) || apierrors.IsBadRequest(err) {
 		return nil // the patch loses the same race, and a 400 comes from a webhook that does not support dry runs
+	}
+	isMixed := len(yielding.Conflicts) > len(plan.Conflicts)
+	if err != nil && isMixed && outcome.Classify(err) == outcome.FailureForbidden {
+		return nil // a policy may deny the claimed values beside the new ones, and still accept the whole release
 	}
 	return err
 }

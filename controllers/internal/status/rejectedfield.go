@@ -33,7 +33,14 @@ func fieldNames(sources *desired.Sources, result *outcome.Result) func(metav1.St
 		if result.Live == nil {
 			return result.Intent.Alone()
 		}
-		merged, _, _ := result.Intent.Merge(result.Live) // conflicts are reported separately
+		merged, conflicts, _ := result.Intent.Merge(result.Live)
+		if len(conflicts) == 0 {
+			return merged
+		}
+		// The rejected request has left the conflicting fields out.
+		if sent, err := result.Intent.Without(conflicts); err == nil {
+			merged, _, _ = sent.Merge(result.Live)
+		}
 		return merged
 	})
 	return func(cause metav1.StatusCause) string {

@@ -127,6 +127,7 @@ var _ = Describe("The patch that drops claims", func() {
 
 		write(ctx, rejected)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid))
+		Expect(mustGet(ctx, application).Status.Message).To(MatchRegexp(` spec\.(nodeSelector|volumeMounts)`))
 		Expect(podTemplate(ctx)).To(BeComparableTo(before))
 
 		given(ctx, adoptedByHand.spec("", 2))
@@ -153,6 +154,18 @@ var _ = Describe("The patch that drops claims", func() {
 			"env: [{name: A, value: a}], ", "env: [{name: A, valueFrom: {secretKeyRef: {name: a, key: a}}}], "),
 		Entry("a request above the former limit", withLimits, "resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}, "),
 	)
+
+	It("precedes a release that a second policy accepts only as a whole", func(ctx SpecContext) {
+		adoptedByHand.prepare(ctx)
+		addPodLabel(ctx)
+		addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.spec.template.spec.containers.all(c, has(c.env) == (c.image != 'a:1'))", message: "needs a variable"}]`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("needs a variable")))
+		given(ctx, adoptedByHand.spec("", 1))
+
+		given(ctx, adoptedByHand.spec("env: [{name: VERSION, value: two}], ", 2))
+		Expect(liveImage(ctx)).To(Equal("a:2"))
+	})
 
 	It("does not drop a new hotfix along with the claims that a policy has delayed", func(ctx SpecContext) {
 		openHotfix.prepare(ctx)
