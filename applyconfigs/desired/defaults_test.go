@@ -193,8 +193,10 @@ func TestOperatorDefaultsAreYieldedToOtherManagers(t *testing.T) {
 // because an orphaned child loses every label that OwnLabels returns.
 func TestOwnLabelsOmitsLabelsOfSelectorAndSpec(t *testing.T) {
 	app := withPartials(t, everyShortField(), "metadata: {labels: {app.kubernetes.io/name: web}}", "metadata: {labels: {app.kubernetes.io/instance: web}}")
-	for kind, left := range map[*desired.Kind]string{desired.DeploymentKind: v1alpha1.LabelInstance, desired.ServiceKind: v1alpha1.LabelName} {
-		want := map[string]string{left: "web", v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue}
+	for kind, want := range map[*desired.Kind]map[string]string{
+		desired.DeploymentKind: {v1alpha1.LabelInstance: "web", v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue},
+		desired.ServiceKind:    {v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue},
+	} {
 		if diff := cmp.Diff(want, desired.OwnLabels(app, kind)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", kind.Kind, diff)
 		}

@@ -36,9 +36,13 @@ func podLabels(app *v1alpha1.Application) map[string]string {
 	return labelsOf(app)
 }
 
-// OwnLabels returns the labels that the operator adds to a child although neither the spec nor the selector asks for them.
+// OwnLabels returns the labels that a child loses when it leaves its Application: those that the operator adds although neither the
+// spec nor the selector asks for them. The labels app and app.kubernetes.io/name stay. An adopted object may have had them before, and
+// monitors select by them. app.kubernetes.io/instance does not stay, because Argo CD may prune an object that has it.
 func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
 	own := labelsOf(app)
+	delete(own, v1alpha1.LabelApp)
+	delete(own, v1alpha1.LabelName)
 	partial := RowOf(kind.Kind).partial.of(app)
 	content, _ := ownership.ToContent(partial) // empty if it is not valid JSON
 	maps.DeleteFunc(own, func(name, _ string) bool {

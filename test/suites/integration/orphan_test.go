@@ -48,7 +48,8 @@ func expectOrphans(ctx context.Context, before ...client.Object) {
 		Expect(child.GetOwnerReferences()).To(BeEmpty())
 		Expect(child.GetDeletionTimestamp()).To(BeNil())
 		Expect(orphanState(child)).To(Equal(before[i]))
-		Expect(child.GetLabels()).To(Equal(v1alpha1.SelectorLabels(web)), "an orphan should keep no label that a deployment tool tracks")
+		Expect(child.GetLabels()).To(Equal(map[string]string{"app": web, "owner": "application-operator", "app.kubernetes.io/name": web}),
+			"an orphan should keep no label that a deployment tool tracks")
 		for _, entry := range child.GetManagedFields() {
 			if entry.Manager == v1alpha1.FieldManager || entry.Manager == v1alpha1.FieldManagerHandover {
 				Expect(owned(child, entry.Manager, entry.Operation, entry.Subresource)).To(ConsistOf(".metadata.labels.owner"),

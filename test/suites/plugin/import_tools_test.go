@@ -46,6 +46,7 @@ func kubeGreenSleeps(ctx context.Context) {
 	d := theDeployment(ctx)
 	d.TypeMeta = metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"}
 	d.ManagedFields = nil
+	d.ResourceVersion = ""
 	d.Spec.Replicas = new(int32(0))
 	whole, err := yaml.Marshal(d)
 	Expect(err).NotTo(HaveOccurred())
@@ -88,7 +89,7 @@ type toolStory struct {
 	isFromFile bool
 	// file matches the printed Application, with its comments unwrapped.
 	file types.GomegaMatcher
-	// warning is a regular expression for the only warning. It is empty if there must be none.
+	// warning is a regular expression for the only warning about a tool. It is empty if there must be none.
 	warning string
 	// A release follows the import, and each write in after. No release may change the replica count.
 	after []toolWrite
@@ -144,11 +145,14 @@ var _ = Describe("An import beside another tool", func() {
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Expect(commentBreak.ReplaceAllString(adopted.stdout, " ")).To(s.file)
 		beforeQuestion, _, _ := strings.Cut(adopted.stderr, "Proceed?")
-		if warnings := warningLine.FindAllString(beforeQuestion, -1); s.warning == "" {
-			Expect(warnings).To(BeEmpty())
-		} else {
-			Expect(warnings).To(ConsistOf(MatchRegexp(s.warning)))
+		var warnings []types.GomegaMatcher
+		if s.warning != "" {
+			warnings = append(warnings, MatchRegexp(s.warning))
 		}
+		if !strings.Contains(adopted.stdout, "replicas:") {
+			warnings = append(warnings, MatchRegexp("one pod.*replicas: %d", count))
+		}
+		Expect(warningLine.FindAllString(beforeQuestion, -1)).To(ConsistOf(warnings))
 
 		releaseFile(ctx, adopted.stdout, 2, count)
 		for n, write := range s.after {
@@ -198,7 +202,7 @@ var _ = Describe("An import beside another tool", func() {
 		}),
 		Entry("after GoKubeDownscaler has woken it, with a warning", toolStory{
 			before:  []toolWrite{goDownscalerSleeps, goDownscalerWakes},
-			file:    leavesCountTo("gokubedownscaler"),
+			file:    hasCount(3),
 			warning: "GoKubeDownscaler .* no longer scales",
 		}),
 		Entry("while kube-green holds it at zero, with a warning", toolStory{
@@ -226,6 +230,21 @@ var _ = Describe("An import beside another tool", func() {
 			before: []toolWrite{merges("kubectl-label", "{metadata: {labels: {keel.sh/policy: never}}}")},
 			file:   hasCount(3),
 		}),
+		Entry("after Terraform has created it, with a warning", toolStory{
+			creator: "HashiCorp", file: hasCount(3), warning: "Terraform.* deletes Deployment web .*removed.*destroy = false",
+		}),
+		Entry("after Terraform has applied it as a manifest, with a warning", toolStory{
+			before: []toolWrite{appliesReplicas("Terraform", 3)}, isFromFile: true, file: hasCount(3), warning: "destroy = false",
+		}),
+		Entry("after Terraform has created only its Service, with a warning", toolStory{
+			before: []toolWrite{func(ctx context.Context) {
+				mustKubectl(ctx, "expose", "deployment/web", "--port=80", "--field-manager=HashiCorp")
+			}},
+			file: hasCount(3), warning: "Terraform.* deletes Service web ",
+		}),
+		Entry("after Pulumi has created it, with a warning", toolStory{
+			creator: "pulumi-kubernetes-5c1d2a7e", file: hasCount(3), warning: "Pulumi deletes Deployment web .*retainOnDelete",
+		}),
 		Entry("after kubectl scale", toolStory{before: []toolWrite{scalesTo("kubectl", 5)}, file: hasCount(5)}),
 		Entry("after an edit in k9s", toolStory{before: []toolWrite{merges("k9s", "{spec: {replicas: 5}}")}, file: hasCount(5)}),
 		Entry("after Flux has set the count", toolStory{before: []toolWrite{appliesReplicas("kustomize-controller", 5)}, file: hasCount(5)}),
@@ -250,6 +269,39 @@ var _ = Describe("An import beside another tool", func() {
 		releaseFile(ctx, file, 2, 0)
 		scale(ctx, "keda", 2)
 		releaseFile(ctx, file, 3, 2)
+	})
+
+	DescribeTable("lets the file change a count after the steps in the warning,", func(ctx SpecContext, write toolWrite) {
+		givenWrites(ctx, "", write)
+		adopted := plugin(ctx, "import", "web", "--adopt", "--yes")
+		steps := regexp.MustCompile(`add "(.*)" .* run: (kubectl .*)`).FindStringSubmatch(adopted.stderr)
+		Expect(steps).NotTo(BeNil(), adopted.stderr)
+		releaseFile(ctx, adopted.stdout+"  "+steps[1]+"\n", 2, 5)
+		Expect(paste(ctx, steps[2]).code).To(BeZero())
+		releaseFile(ctx, adopted.stdout+"  replicas: 2\n", 3, 2)
+	},
+		Entry("if a web console has patched it", merges("agent", "{spec: {replicas: 5}}")),
+		Entry("if a script has scaled it", scalesTo("night-script", 5)),
+	)
+
+	It("adopts a sleeping Deployment after the steps in the refusal, if GoKubeDownscaler is gone", func(ctx SpecContext) {
+		givenWrites(ctx, "", goDownscalerSleeps)
+		Expect(plugin(ctx, "import", "web", "--adopt", "--yes").stderr).To(MatchRegexp("scale .* remove .*downscaler/original-replicas"))
+		mustKubectl(ctx, "scale", "deployment/web", "--replicas=3")
+		mustKubectl(ctx, "annotate", "deployment/web", "downscaler/original-replicas-")
+		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes"), 2, 3)
+	})
+
+	It("keeps the IP families of a Service that was saved without managedFields, and names its address", func(ctx SpecContext) {
+		givenWrites(ctx, "")
+		mustKubectl(ctx, "expose", "deployment/web", "--port=80", `--overrides={"spec": {"ipFamilies": ["IPv6"]}}`)
+		saved := kubectlInNamespace(ctx, "", "get", "deployment,service", "--output=yaml")
+		file := pluginWithInput(ctx, saved, "import", "--filename=-").stdout
+		removeEverything(ctx)
+		kubectlInNamespace(ctx, file, "create", "--filename=-")
+		awaitAllSynced(ctx, 1)
+		Expect(theService(ctx).Spec.IPFamilies).To(ConsistOf(BeEquivalentTo("IPv6")))
+		Expect(file).To(And(MatchRegexp("#.* clusterIP"), Not(ContainSubstring("clusterIP:"))))
 	})
 
 	It("omits a downscaler's annotation from a manifest that was saved at night", func(ctx SpecContext) {

@@ -21,7 +21,7 @@ const (
 )
 
 var _ = Describe("The preview of an adoption", func() {
-	It("warns of a VerticalPodAutoscaler that would skip the pods, if the user may list that kind", func(ctx SpecContext) {
+	It("warns of a VerticalPodAutoscaler that would skip the pods, or that the user may not list that kind", func(ctx SpecContext) {
 		preview := func(args ...string) string {
 			return pluginWithInput(ctx, "n\n", append([]string{"import", "web", "--adopt"}, args...)...).stderr
 		}
@@ -40,7 +40,8 @@ var _ = Describe("The preview of an adoption", func() {
 		allow(ctx, "developer", rbacv1.PolicyRule{
 			APIGroups: []string{v1alpha1.GroupName, "", "apps", "autoscaling", "policy"}, Resources: []string{"*"}, Verbs: []string{"*"},
 		})
-		Eventually(preview).WithArguments("--as=developer").Should(isSilent)
+		Eventually(preview).WithArguments("--as=developer").Should(And(
+			ContainSubstring("No pods will restart"), MatchRegexp("could not check .*VerticalPodAutoscaler")))
 
 		By("letting Goldilocks manage the autoscaler, whose targetRef it rewrites")
 		mustKubectl(ctx, "label", "verticalpodautoscaler/for-web", "source=goldilocks")

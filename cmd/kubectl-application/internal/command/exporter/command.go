@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
@@ -22,7 +23,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Use:   "export NAME",
 		Short: "Print the children of an Application as plain manifests",
 		Long: `Print all live children of an Application as plain manifests: its Deployment, and any Service, HorizontalPodAutoscaler,
-PodDisruptionBudget and HTTPRoute. The operator's labels and owner references, and the API server's defaults, are left out.
+PodDisruptionBudget and HTTPRoute. Owner references, the API server's defaults and the labels that name the operator are left out.
+Standard error says so if the replica count or the label app.kubernetes.io/instance is left out too.
 
 Nothing is changed. Standard error shows the commands that delete the Application and keep its children,
 and the steps to take first if the Application comes from Git or a chart.`,
@@ -53,13 +55,19 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	}
 	autoscalers := f.Autoscalers(ctx, c)
 	p, controlled := &manifestview.Printer{Out: f.Out}, s.Controlled()
+	losesInstance := false
 	for _, child := range controlled {
 		child := child.Live
-		if conversion.Scaler(child, autoscalers) != "" {
+		if scaler := conversion.Scaler(child, autoscalers); scaler != "" {
+			manifestview.LeftOutCount(f.ErrOut, scaler, child)
 			child = conversion.WithoutReplicas(child)
 		}
-		if err := p.Manifest(conversion.Plain(s.App, withoutDefaults(ctx, f, create, child)), conversion.SelectorNote(child)); err != nil {
+		plain := conversion.Plain(s.App, withoutDefaults(ctx, f, create, child))
+		if err := p.Manifest(plain, conversion.SelectorNote(child)); err != nil {
 			return err
+		}
+		if plain.GetLabels()[v1alpha1.LabelInstance] != child.GetLabels()[v1alpha1.LabelInstance] {
+			losesInstance = true
 		}
 	}
 	if err := s.Err(); err != nil {
@@ -67,6 +75,9 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	}
 	if len(controlled) == 0 {
 		return fmt.Errorf("application %s controls no children", name)
+	}
+	if losesInstance {
+		manifestview.LeftOutInstance(f.ErrOut, s.App.Name)
 	}
 	manifestview.OrphanSteps(f.ErrOut, f.DeletionTarget(c.Namespace), s.App.Name)
 	return nil

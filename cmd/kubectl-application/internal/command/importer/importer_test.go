@@ -40,7 +40,10 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "Warning: standard input, document 7: yaml: unmarshal errors: line 3: key \"a\" already set in map; the last one counts.\nSkipped: ConfigMap \"other\" of v1 is neither a Deployment nor a Service.\n"; stderr != want {
+	want := "Warning: standard input, document 7: yaml: unmarshal errors: line 3: key \"a\" already set in map; the last one counts.\n" +
+		"Skipped: ConfigMap \"other\" of v1 is neither a Deployment nor a Service.\n" +
+		"The file leaves out these labels and annotations of the objects: argocd.argoproj.io/tracking-id.\n"
+	if stderr != want {
 		t.Errorf("stderr is %q, want %q", stderr, want)
 	}
 	golden.Check(t, "several.yaml", stdout)

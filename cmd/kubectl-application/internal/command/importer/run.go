@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
@@ -79,6 +81,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		}
 	}
 	b.printNewLabels(dryRuns)
+	b.printLeftOutMetadata()
 	for _, line := range planner.Advice(b.importPlans()) {
 		b.printLine(line)
 	}
@@ -193,6 +196,17 @@ func (b *batch) printNewLabels(dryRuns bool) {
 	dryRunShowsThem := dryRuns && !b.brief
 	if !dryRunShowsThem && len(keys) > 0 {
 		b.printLine("The adopted objects get these labels, if they lack them: " + strings.Join(slices.Compact(keys), ", ") + ".")
+	}
+}
+
+// printLeftOutMetadata names the labels and annotations that a new cluster would not get, once for all Deployments.
+func (b *batch) printLeftOutMetadata() {
+	keys := sets.New[string]()
+	for _, p := range b.matching(func(p *plan) bool { return p.Err == nil }) {
+		keys.Insert(p.LeftOutMetadata...)
+	}
+	if keys.Len() > 0 {
+		b.printLine("The file leaves out these labels and annotations of the objects: " + strings.Join(sets.List(keys), ", ") + ".")
 	}
 }
 

@@ -2,6 +2,7 @@ package conversion
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -9,26 +10,45 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
+
+// anAutoscaler is the result of Scaler if an autoscaler object targets the Deployment.
+const anAutoscaler = "an autoscaler"
 
 // Scaler names the controller that manages the replica count of a Deployment, or returns "" if users do. It checks the
 // autoscalers as well as managedFields, because the API server records a scaler only for a count that already had an owner.
 func Scaler(deployment *unstructured.Unstructured, autoscalers []*unstructured.Unstructured) string {
+	managed := record.Of(deployment)
+	if managed.Fields(record.Operator).Has(replicaCount) {
+		return "" // the spec sets the count
+	}
 	if slices.ContainsFunc(autoscalers, func(autoscaler *unstructured.Unstructured) bool { return scales(autoscaler, deployment) }) {
-		return "an autoscaler"
+		return anAutoscaler
 	}
 
 	// One controller among the owners suffices, because a deployment tool shares the count whenever it applies the same value.
-	managed := record.Of(deployment)
 	var controllers []managedfields.Manager
 	for _, owner := range managed.Owners(replicaCount) {
 		holdsUsersCount := owner.IsOneTime() || owner.Manager == record.Handover || isAuthor(managed, owner.Name)
-		if !holdsUsersCount {
+		if !holdsUsersCount && !tools.HasRestoredCount(deployment, owner.Name) {
 			controllers = append(controllers, owner.Manager)
 		}
 	}
 	return words.Managers(controllers)
+}
+
+// CountWarning says that a file lacks the live replica count, which the result of Scaler has set. Ownership cannot tell a person
+// from a controller, so it is empty only without a scaler or with an autoscaler object. It lacks the final period.
+func CountWarning(scaler string, live *unstructured.Unstructured) string {
+	if scaler == "" || scaler == anAutoscaler {
+		return ""
+	}
+	count, _, _ := unstructured.NestedFieldNoCopy(live.Object, "spec", "replicas")
+	return fmt.Sprintf("The file lacks the replica count of %v, which %s has set, so a new cluster would start with one pod. "+
+		`That is right for a controller that keeps scaling. If a person or a script has chosen the count, add "replicas: %[1]v" to the spec`,
+		count, scaler)
 }
 
 // WithoutReplicas returns a copy of a Deployment without spec.replicas.

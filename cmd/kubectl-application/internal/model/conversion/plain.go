@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -45,16 +44,12 @@ func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstruc
 	return plain
 }
 
-// isOperatorLabel reports whether the operator added a label to a child on its own. That excludes the label "app",
-// which the pods have too, a label that the spec sets, and a label with a value other than the operator's.
+// isOperatorLabel reports whether a manifest leaves a label out. Those are the labels that an orphaned child loses, and the label
+// "owner", which only the pods need.
 func isOperatorLabel(app *v1alpha1.Application, kind, label, value string) bool {
-	marks := map[string]string{
-		v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue, v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue,
-		v1alpha1.LabelName: app.Name, v1alpha1.LabelInstance: app.Name,
-	}
-	source, exists := desired.SourcesOf(app).Of(kind, fieldpath.MakePathOrDie("metadata", "labels", label))
-	isInSpec := exists && source.Held
-	return marks[label] != "" && marks[label] == value && !isInSpec
+	marks := desired.OwnLabels(app, desired.RowOf(kind).Kind)
+	marks[v1alpha1.LabelOwner] = v1alpha1.LabelOwnerValue
+	return marks[label] != "" && marks[label] == value
 }
 
 // SelectorNote returns a note if the operator's label must stay on the pods because the Deployment's selector contains

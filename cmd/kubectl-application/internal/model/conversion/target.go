@@ -149,7 +149,7 @@ func omitTemplateHash(deployment map[string]any) {
 }
 
 // cleanService removes the values that the API server allocated, which have no owner. Values that a user chose stay.
-// The node ports of a NodePort Service always stay, because clients may depend on them.
+// The node ports of a NodePort Service always stay, because clients may depend on them. So do the IP families if no owners are recorded.
 func (c *converter) cleanService(object *unstructured.Unstructured, content map[string]any) {
 	spec, ok := content["spec"].(map[string]any)
 	if !ok {
@@ -174,8 +174,15 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 	if object.GetUID() == "" {
 		return // a manifest from a file has no allocated values
 	}
+	allocated := []string{"clusterIP", "clusterIPs", "healthCheckNodePort"}
+	if len(object.GetManagedFields()) > 0 {
+		allocated = append(allocated, "ipFamilies")
+	} else if c.form == ShortForm && spec["clusterIP"] != corev1.ClusterIPNone {
+		c.note("service", "The Service has no managedFields, so its clusterIP and the node ports of a load balancer count as allocated, "+
+			"and are left out. If you have chosen them, add them to spec.service.")
+	}
 	isOwned := c.isOwned(object)
-	for _, field := range []string{"clusterIP", "clusterIPs", "ipFamilies", "healthCheckNodePort"} {
+	for _, field := range allocated {
 		if spec[field] != corev1.ClusterIPNone && !isOwned(field) {
 			delete(spec, field)
 		}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -19,9 +21,16 @@ var verticalAutoscalerKind = schema.GroupVersionKind{Group: "autoscaling.k8s.io"
 // checkOtherTools adds a note for each tool that the adoption affects. It returns an error if a tool rules the adoption out.
 func (pl *Planner) checkOtherTools(ctx context.Context, p *Plan) error {
 	adoption := &tools.Adoption{Deployment: p.current, Replicas: p.replicas, Target: shell.Target{Namespace: p.deployment.GetNamespace()}}
+	adoption.Objects = p.included
 	if p.Client != nil {
-		adoption.VerticalAutoscalers = pl.verticalAutoscalersIn(ctx, p.Client)
+		adoption.Objects = p.Live
 		adoption.Target = pl.Target(p.Client.Namespace)
+		var err error
+		adoption.VerticalAutoscalers, err = pl.verticalAutoscalersIn(ctx, p.Client)
+		if err != nil {
+			p.Notes = append(p.Notes, conversion.Note{Text: "The command could not check the namespace for VerticalPodAutoscalers, " +
+				"which skip the pods of an adopted Deployment: " + err.Error()})
+		}
 	}
 
 	// The remaining steps of an adoption do no further harm once the Deployment has its owner.
@@ -34,19 +43,28 @@ func (pl *Planner) checkOtherTools(ctx context.Context, p *Plan) error {
 		}
 		p.Notes = append(p.Notes, conversion.Note{Text: effect.Text})
 	}
+
+	// The manager that has set the count would block its next change in the file.
+	if warning := conversion.CountWarning(p.scaler, p.current); warning != "" && p.replicas == nil {
+		take := adoption.Target.Kubectl("application", "take", p.Name, "--field=.spec.replicas")
+		p.Notes = append(p.Notes, conversion.Note{Text: warning + " after the adoption, apply the file, and run: " + take})
+	}
 	return nil
 }
 
-// verticalAutoscalersIn lists the VerticalPodAutoscalers of the client's namespace once. Most clusters lack the kind, and
-// an import needs no permission for it, so a failed list is empty.
-func (pl *Planner) verticalAutoscalersIn(ctx context.Context, c *kube.Client) []*unstructured.Unstructured {
+// verticalAutoscalersIn lists the VerticalPodAutoscalers of the client's namespace once, so only the first call can fail.
+// Most clusters lack the kind, which is no error.
+func (pl *Planner) verticalAutoscalersIn(ctx context.Context, c *kube.Client) ([]*unstructured.Unstructured, error) {
 	if known, isListed := pl.verticalAutoscalers[c.Namespace]; isListed {
-		return known
+		return known, nil
 	}
 	if pl.verticalAutoscalers == nil {
 		pl.verticalAutoscalers = map[string][]*unstructured.Unstructured{}
 	}
-	listed, _ := c.All(ctx, verticalAutoscalerKind)
+	listed, err := c.All(ctx, verticalAutoscalerKind)
 	pl.verticalAutoscalers[c.Namespace] = listed
-	return listed
+	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+		return nil, nil
+	}
+	return listed, err
 }

@@ -46,6 +46,7 @@ func (s *Source) convert(ctx context.Context, create defaults.Create, schema *cr
 		s.service, s.excluded = nil, s.service
 	}
 	s.included = append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...)
+	s.included = slices.DeleteFunc(s.included, func(object *unstructured.Unstructured) bool { return object == nil })
 	result.App.Namespace = s.deployment.GetNamespace()
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	if form == conversion.LongForm {

@@ -7,6 +7,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
 // LeftOut is an object that no Application adopts, so that its manifest is still needed.
@@ -23,7 +27,7 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 	seen := map[string]bool{}
 	for _, p := range plans {
 		for _, object := range slices.Concat(p.included, p.Live) {
-			if object != nil && p.Err == nil && p.Refusal == nil {
+			if p.Err == nil && p.Refusal == nil {
 				seen[keyOf(object)] = true
 			}
 		}
@@ -58,6 +62,31 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 	}
 	slices.SortStableFunc(list, func(a, b LeftOut) int { return cmp.Compare(a.Reference, b.Reference) })
 	return list
+}
+
+// leftOutMetadata returns the keys of the labels and annotations that the included objects have, and that new children of the
+// Application would lack. Those are the marks of other tools, and most metadata of an autoscaler or a disruption budget.
+func (s *Source) leftOutMetadata(app *v1alpha1.Application) (keys []string) {
+	for _, id := range children.Objects {
+		n := slices.IndexFunc(s.included, func(object *unstructured.Unstructured) bool { return object.GetKind() == id.GroupVersionKind().Kind })
+		if n < 0 {
+			continue
+		}
+		intent, err := children.DesiredIntent(app, id)
+		if err != nil || intent == nil { // the conversion has validated the spec
+			continue
+		}
+		original := conversion.Plain(app, s.included[n])
+		for _, field := range []string{"labels", "annotations"} {
+			wanted := labelsAt(intent.Object(), "metadata", field)
+			for key, value := range labelsAt(original, "metadata", field) {
+				if !wanted.Has(key) || wanted[key] != value {
+					keys = append(keys, key)
+				}
+			}
+		}
+	}
+	return keys
 }
 
 func keyOf(object *unstructured.Unstructured) string {

@@ -81,6 +81,8 @@ type Plan struct {
 
 	// NewLabels are the keys of the labels that the operator adds to the children.
 	NewLabels []string
+	// LeftOutMetadata are the keys of the labels and annotations that the objects have, and the Application lacks.
+	LeftOutMetadata []string
 
 	// replicas is the replica count in the Application's spec.
 	replicas *int32
@@ -145,6 +147,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 		result.Notes = append(result.Notes, p.trackerNotes()...)
 	}
 	p.replicas = result.App.Spec.Replicas
+	p.LeftOutMetadata = p.leftOutMetadata(result.App)
 	pl.addAdvice(p, result)
 	p.Document, err = pl.document(result)
 	if err != nil || p.Client == nil {

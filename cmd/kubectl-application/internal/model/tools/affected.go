@@ -3,6 +3,7 @@ package tools
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -26,10 +27,17 @@ var originalReplicas = fieldpath.MakePathOrDie("metadata", "annotations", "downs
 // field, although it has chosen only the replica count.
 func AppliesLiveObject(manager string) bool { return manager == kubeGreenManager }
 
+// HasRestoredCount reports whether a manager has given a Deployment the user's replica count back, and does not scale an adopted one.
+func HasRestoredCount(deployment *unstructured.Unstructured, manager string) bool {
+	return manager == goDownscalerManager && wasWokenByGoDownscaler(&Adoption{Deployment: deployment})
+}
+
 // Adoption is a Deployment that an Application is about to adopt, with the objects that can reveal other tools.
 type Adoption struct {
 	// Deployment is the live object, or its manifest if the cluster was not read.
 	Deployment *unstructured.Unstructured
+	// Objects are all objects to adopt, including the Deployment.
+	Objects []*unstructured.Unstructured
 	// Replicas is the replica count in the Application's spec.
 	Replicas *int32
 	// VerticalAutoscalers are the VerticalPodAutoscalers of the namespace.
@@ -46,7 +54,7 @@ type Effect struct {
 	StopsAdoption bool
 }
 
-// affectedTool is a tool that an adoption stops or blocks.
+// affectedTool is a tool that an adoption stops or blocks, or that can delete the adopted objects.
 type affectedTool struct {
 	// evidence returns a name for each object that shows the tool. Each name fills the %s of the consequence.
 	evidence      func(*Adoption) []string
@@ -56,9 +64,10 @@ type affectedTool struct {
 }
 
 var affectedTools = []affectedTool{{
-	evidence:      inDeployment(isHeldByGoDownscaler),
-	consequence:   "GoKubeDownscaler has scaled Deployment %s down, and would never wake it after the adoption, because it skips objects that have a controlling owner.",
-	step:          says("Adopt the Deployment once it has woken."),
+	evidence:    inDeployment(isHeldByGoDownscaler),
+	consequence: "GoKubeDownscaler has scaled Deployment %s down, and would never wake it after the adoption, because it skips objects that have a controlling owner.",
+	step: says("Adopt the Deployment once it has woken. " +
+		"If GoKubeDownscaler is gone, scale the Deployment up, and remove its annotation downscaler/original-replicas."),
 	stopsAdoption: true,
 }, {
 	evidence:    inDeployment(wasWokenByGoDownscaler),
@@ -88,6 +97,14 @@ var affectedTools = []affectedTool{{
 	evidence:    verticalAutoscalers(isFromGoldilocks),
 	consequence: "Goldilocks' VerticalPodAutoscaler %s skips the pods after the adoption, because their topmost owner is the Application.",
 	step:        ifApplicationScales(says("Give Goldilocks get and list on Applications, and put its annotations on the Application.")),
+}, {
+	evidence:    writtenBy(func(manager string) bool { return manager == "HashiCorp" || manager == "Terraform" }),
+	consequence: "Terraform or OpenTofu deletes %s when you remove the resources from its code, even after the adoption.",
+	step:        says(`Replace each resource with a "removed" block that has "lifecycle { destroy = false }", and apply that code.`),
+}, {
+	evidence:    writtenBy(func(manager string) bool { return strings.HasPrefix(manager, "pulumi-") }),
+	consequence: "Pulumi deletes %s when you remove the resources from its program, even after the adoption.",
+	step:        says(`First give each resource the option retainOnDelete, and run "pulumi up". Only then remove the resources.`),
 }}
 
 // Effects returns the consequences of the adoption for each tool that its objects show.
@@ -112,6 +129,22 @@ func inDeployment(shows func(*Adoption) bool) func(*Adoption) []string {
 			return nil
 		}
 		return []string{a.Deployment.GetName()}
+	}
+}
+
+// writtenBy names, in one phrase, the objects that have an entry of a tool's manager.
+func writtenBy(isTool func(manager string) bool) func(*Adoption) []string {
+	return func(a *Adoption) []string {
+		var names []string
+		for _, object := range a.Objects {
+			if slices.ContainsFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return isTool(e.Manager) }) {
+				names = append(names, object.GetKind()+" "+object.GetName())
+			}
+		}
+		if len(names) == 0 {
+			return nil
+		}
+		return []string{strings.Join(names, " and ")}
 	}
 }
 

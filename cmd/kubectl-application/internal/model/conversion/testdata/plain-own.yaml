@@ -30,6 +30,7 @@ kind: Service
 metadata:
   labels:
     app: web
+    app.kubernetes.io/name: web
   name: web
   namespace: shop
 spec:

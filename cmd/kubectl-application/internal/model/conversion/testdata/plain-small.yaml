@@ -4,6 +4,7 @@ kind: Deployment
 metadata:
   labels:
     app: web
+    app.kubernetes.io/name: web
   name: web
   namespace: shop
 spec:
@@ -32,6 +33,7 @@ kind: Service
 metadata:
   labels:
     app: web
+    app.kubernetes.io/name: web
   name: web
   namespace: shop
 spec:

@@ -1,0 +1,184 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/test/support/manifests"
+	"mycompany.io/application-operator/test/support/suite"
+)
+
+// liveValues returns each label, annotation and value of the namespace's workloads. A key has the kind, the name and the path,
+// separated by spaces.
+func liveValues(ctx context.Context) map[string]string {
+	GinkgoHelper()
+	list := &unstructured.UnstructuredList{}
+	Expect(list.UnmarshalJSON([]byte(kubectlInNamespace(ctx, "", "get", "deployment,service,hpa,pdb", "--output=json")))).To(Succeed())
+	values := map[string]string{}
+	var add func(path string, content value.Value)
+	add = func(path string, content value.Value) {
+		switch {
+		case content.IsMap():
+			content.AsMap().Iterate(func(name string, field value.Value) bool {
+				add(path+" "+name, field)
+				return true
+			})
+		case content.IsList():
+			for i := range content.AsList().Length() {
+				add(fmt.Sprint(path, " ", i), content.AsList().At(i))
+			}
+		case !content.IsNull():
+			values[path] = fmt.Sprint(content.Unstructured())
+		}
+	}
+	for _, object := range list.Items {
+		for _, path := range []string{"metadata labels", "metadata annotations", "spec"} {
+			content, _, _ := unstructured.NestedFieldNoCopy(object.Object, strings.Fields(path)...)
+			add(object.GetKind()+" "+object.GetName()+" "+path, value.NewValueInterface(content))
+		}
+	}
+	return values
+}
+
+var (
+	commentLine = regexp.MustCompile(`(?m)^ *#.*$`)
+	// chosenByCluster matches the paths of the values that Kubernetes chooses, unless a manifest has them.
+	chosenByCluster = regexp.MustCompile(`(?i) clusterIP|nodePort$|/revision$`)
+)
+
+// expectRoundTrip imports and adopts the namespace's workloads, which were created from the manifests, and exports them. It then deletes
+// the Applications, and creates each printed file in an empty namespace. Each time, every value of the originals must be there, or a
+// message must have named its field. It returns the results of import and export, and the values that the export has led to.
+func expectRoundTrip(ctx context.Context, manifests string, afterAdoption func(context.Context)) (imported, exported result, copied map[string]string) {
+	GinkgoHelper()
+	original := liveValues(ctx)
+	maps.DeleteFunc(original, func(path, value string) bool {
+		return chosenByCluster.MatchString(path) && !strings.Contains(manifests, ": "+value)
+	})
+	expectNoSilentLoss := func(way string, printed result) map[string]string {
+		GinkgoHelper()
+		messages := printed.stderr + strings.Join(commentLine.FindAllString(printed.stdout, -1), "\n")
+		values := liveValues(ctx)
+		var lost []string
+		for path, value := range original {
+			parts := strings.Fields(path)
+			field := parts[len(parts)-1]
+			isAutoscaled := field == "replicas" && values["HorizontalPodAutoscaler "+parts[1]+" spec maxReplicas"] != ""
+			if got, exists := values[path]; isAutoscaled || (exists && got == value) {
+				continue
+			}
+			if !strings.Contains(messages, field) {
+				lost = append(lost, path+": "+value)
+			}
+		}
+		Expect(lost).To(BeEmpty(), way)
+		return values
+	}
+	createInEmptyNamespace := func(file, fileNamespace string) {
+		removeEverything(ctx) // frees the node ports
+		namespace = suite.CreateNamespace(ctx, env)
+		mustKubectl(ctx, "create", "--filename="+writeFile(strings.ReplaceAll(file, fileNamespace, namespace)))
+	}
+
+	imported = plugin(ctx, "import", "--all", "--adopt", "--yes")
+	Expect(imported.code).To(BeZero(), imported.stderr)
+	if afterAdoption != nil {
+		afterAdoption(ctx)
+	}
+	names := strings.Fields(kubectlInNamespace(ctx, "", "get", "appl", "--output=jsonpath={.items[*].metadata.name}"))
+	awaitAllSynced(ctx, len(names))
+	for _, name := range names {
+		r := plugin(ctx, "export", name)
+		Expect(r.code).To(BeZero(), r.stderr)
+		exported.stdout += "---\n" + r.stdout
+		exported.stderr += r.stderr
+	}
+	mustKubectl(ctx, "delete", "appl", "--all")
+	expectNoSilentLoss("after the deletion of the Applications", exported)
+
+	first := namespace
+	createInEmptyNamespace(exported.stdout, first)
+	copied = expectNoSilentLoss("from the exported file", exported)
+	createInEmptyNamespace(imported.stdout, first)
+	awaitAllSynced(ctx, len(names))
+	expectNoSilentLoss("from the imported file", imported)
+	mustKubectl(ctx, "delete", "appl", "--all")
+	return imported, exported, copied
+}
+
+var _ = Describe("Import, adoption and export lose no value silently", func() {
+	It("for typical manifests", func(ctx SpecContext) {
+		text := strings.Join(slices.Collect(maps.Values(manifests.All())), "\n---\n")
+		mustKubectl(ctx, "create", "--filename="+writeFile(text))
+		expectRoundTrip(ctx, text, nil)
+	})
+
+	DescribeTable("for labels that equal the operator's own,", func(ctx SpecContext, selector string, keepsInstance bool) {
+		const labels = "{app: web, run: web, app.kubernetes.io/name: web, app.kubernetes.io/instance: web}"
+		text := fmt.Sprintf(`---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: %[1]s},
+ spec: {selector: {matchLabels: %[2]s}, template: {metadata: {labels: %[1]s}, spec: {containers: [{name: app, image: a}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web, labels: %[1]s}, spec: {selector: %[2]s, ports: [{port: 80}]}}
+---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, labels: {example.com/tier: a}, annotations: {example.com/ticket: b}},
+ spec: {maxUnavailable: 1, selector: {matchLabels: %[2]s}}}`, labels, selector)
+		mustKubectl(ctx, "create", "--filename="+writeFile(text))
+		_, _, copied := expectRoundTrip(ctx, text, nil)
+
+		Expect(copied).To(HaveKey("Service web metadata labels app.kubernetes.io/name"))
+		Expect(copied["Service web metadata labels app.kubernetes.io/instance"] == "web").To(Equal(keepsInstance))
+		Expect(theService(ctx).Labels).To(And(HaveKey("app"), HaveKey("app.kubernetes.io/name")), "an orphaned Service")
+		Expect(theService(ctx).Labels["app.kubernetes.io/instance"] == "web").To(Equal(keepsInstance), "an orphaned Service")
+	},
+		Entry("if the selector has them", "{app.kubernetes.io/name: web, app.kubernetes.io/instance: web}", true),
+		Entry("if the selector lacks them", "{run: web}", false),
+	)
+
+	type countStory struct {
+		// before gives the Deployment five replicas, and after follows the adoption.
+		before, after toolWrite
+		// A command that does not warn must print the count, or an autoscaler.
+		importWarns, exportWarns bool
+	}
+	patchesCount := func(manager string) toolWrite { return merges(manager, "{spec: {replicas: 5}}") }
+	setsSpecCount := func(count string) toolWrite {
+		return func(ctx context.Context) {
+			mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {replicas: "+count+"}")
+		}
+	}
+	DescribeTable("for a replica count", func(ctx SpecContext, s countStory) {
+		givenWrites(ctx, "deployer", s.before)
+		imported, exported, _ := expectRoundTrip(ctx, threeReplicas, s.after)
+		for printed, warns := range map[result]bool{imported: s.importWarns, exported: s.exportWarns} {
+			if warns {
+				Expect(warningLine.FindAllString(printed.stderr, -1)).To(ConsistOf(MatchRegexp("one pod.*replicas: 5")))
+			} else {
+				Expect(printed.stderr).NotTo(ContainSubstring("Warning"))
+				Expect(printed.stdout).To(MatchRegexp("replicas: 5|maxReplicas"))
+			}
+		}
+	},
+		Entry("that the creator has set", countStory{before: patchesCount("deployer")}),
+		Entry("that kubectl scale has set", countStory{
+			before: func(ctx context.Context) { mustKubectl(ctx, "scale", "deployment/web", "--replicas=5") },
+		}),
+		Entry("that a web console has patched", countStory{before: patchesCount("agent"), importWarns: true, exportWarns: true}),
+		Entry("that a script has scaled", countStory{before: scalesTo("night-script", 5), importWarns: true, exportWarns: true}),
+		Entry("that a web console shares with the spec", countStory{before: patchesCount("agent"), after: setsSpecCount("5"), importWarns: true}),
+		Entry("that the spec has handed over", countStory{before: patchesCount("deployer"), after: setsSpecCount("null")}),
+		Entry("that an autoscaler has set", countStory{before: func(ctx context.Context) {
+			mustKubectl(ctx, "create", "--filename="+writeFile(hpa))
+			scale(ctx, "some-controller", 5)
+		}}),
+	)
+})
