@@ -18,6 +18,14 @@ var _ = It("A rollback at zero replicas undoes one release, and does not guess a
 		awaitReplicaSet(ctx)
 	}
 
+	By("undoing one release after a restart")
+	mustKubectl(ctx, "rollout", "restart", "deployment/web")
+	awaitReplicaSet(ctx)
+	releaseRevision(ctx, "{image: 'a:worst'}")
+	succeeds(ctx, "rollback", "web", "--yes")
+	Eventually(ctx, theContainer).Should(HaveField("Image", "a:1"))
+	awaitReplicaSet(ctx)
+
 	expectRefusal := func(image string) {
 		GinkgoHelper()
 		r := plugin(ctx, "rollback", "web", "--yes")
@@ -31,12 +39,13 @@ var _ = It("A rollback at zero replicas undoes one release, and does not guess a
 	givenHandled(ctx, "{image: 'a:invalid', nodeSelector: {a: 'not valid'}}")
 	expectRefusal("a:invalid")
 
-	By("refusing after several releases")
+	By("refusing after several releases, as the help says")
+	Expect(succeeds(ctx, "rollback", "--help")).To(ContainSubstring("zero replicas"))
 	releaseRevision(ctx, "{image: 'a:3'}")
 	releaseRevision(ctx, "{image: 'a:4'}")
 	expectRefusal("a:4")
 
-	Expect(plugin(ctx, "rollback", "web", "--yes").stderr).To(MatchRegexp(`revision 7, with image a:3, .* with image a:1\.`))
-	succeeds(ctx, "rollback", "web", "--yes", "--to-revision=7")
+	Expect(plugin(ctx, "rollback", "web", "--yes").stderr).To(MatchRegexp(`revision 10, with image a:3, .* with image a:1\.`))
+	succeeds(ctx, "rollback", "web", "--yes", "--to-revision=10")
 	Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 })

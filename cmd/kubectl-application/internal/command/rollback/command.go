@@ -36,7 +36,7 @@ status.history. It is never one whose pods are failing or stopped serving early,
 that only other managers own are skipped. The command shows status.history, previews the change, and asks for confirmation.
 It exits with 1 if there is no such revision, if no spec can express it, or if a working port of the Service would lose its pods.
 Without --to-revision, it also does if the revision needs a ServiceAccount, ConfigMap, Secret, claim, PriorityClass or RuntimeClass
-that was deleted.
+that was deleted, or if the Deployment has zero replicas and the default would skip a release that status.history lacks.
 The next apply of your file, client-side or server-side, undoes the rollback.
 
 For related tasks, use kubectl on the Deployment:

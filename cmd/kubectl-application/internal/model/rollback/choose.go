@@ -3,6 +3,7 @@ package rollback
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -93,7 +94,7 @@ func (r *request) planForDefault() (*Plan, error) {
 			return nil, err
 		}
 		if len(p.Steps) > 0 {
-			return p, r.checkSkipped(c)
+			return p, r.checkSkipped(c, p)
 		}
 		hotfix = cmp.Or(hotfix, r.hotfixError(p))
 		if hotfix != nil && !isApplied(app) {
@@ -112,7 +113,7 @@ func (r *request) planForDefault() (*Plan, error) {
 
 // checkSkipped fails if the choice skips a revision that may have worked. While another tool holds the Deployment at zero
 // replicas, no revision enters the history, although a canary tool runs each in its own pods.
-func (r *request) checkSkipped(chosen Ranked) error {
+func (r *request) checkSkipped(chosen Ranked, plan *Plan) error {
 	s := r.state
 	if ptr.Deref(s.Deployment.Spec.Replicas, 1) > 0 {
 		return nil
@@ -124,8 +125,12 @@ func (r *request) checkSkipped(chosen Ranked) error {
 		if isRecorded || c.number <= max(revision.Number(chosen.ReplicaSet), skipped.number) {
 			continue
 		}
-		if p, err := r.restore(c); err == nil && len(p.Steps) == 0 {
+		p, err := r.restore(c)
+		if err == nil && len(p.Steps) == 0 {
 			continue // this is the release to undo
+		}
+		if err == nil && reflect.DeepEqual(p.Steps, plan.Steps) {
+			continue // this is the chosen release again, as after kubectl rollout restart
 		}
 		skipped = c
 	}

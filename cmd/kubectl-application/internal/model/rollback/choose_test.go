@@ -25,7 +25,7 @@ func TestRollbackAtZeroReplicasSkipsNoRevisionThatMayHaveWorked(t *testing.T) {
 			r.state.ReplicaSets = append(r.state.ReplicaSets, *revisionOf(t, n+1, "image: "+image, ""))
 		}
 
-		err := r.checkSkipped(Ranked{ReplicaSet: &r.state.ReplicaSets[0], Number: 1})
+		err := r.checkSkipped(Ranked{ReplicaSet: &r.state.ReplicaSets[0], Number: 1}, &Plan{})
 
 		if (err == nil) != (c.refusal == "") || !strings.Contains(fmt.Sprint(err), c.refusal) {
 			t.Errorf("%s: got %v, want %q", name, err, c.refusal)
