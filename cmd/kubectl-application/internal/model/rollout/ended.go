@@ -64,6 +64,7 @@ func (t *Tracker) countEndedPods(pods []*corev1.Pod, isFirstRead bool, now time.
 			t.lastEviction = strings.TrimRight(fmt.Sprintf("pod %s: %s", pod.Name, pod.Status.Message), ":. ")
 		case container != nil:
 			t.exited = t.exited.Union(sets.New(pod.UID))
+			t.sawExit = !isFirstRead
 			t.lastExit = fmt.Sprintf("pod %s, whose container %s exited with exit code %d", pod.Name, container.Name, container.State.Terminated.ExitCode)
 		default:
 			continue

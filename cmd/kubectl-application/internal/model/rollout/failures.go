@@ -30,7 +30,7 @@ func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*cor
 	if !t.FailFast || v.Outcome == Failed || o.imageOwners != "" {
 		return v
 	}
-	if t.keepExiting(o.deployment) {
+	if v.Outcome == Pending && t.keepExiting(o.deployment) {
 		return Verdict{Outcome: Failed, Message: t.describeExits(), isAboutPods: true, hasStoppedServing: true}
 	}
 	if len(pods) == 0 {
@@ -55,9 +55,10 @@ func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*cor
 	return failure
 }
 
-// keepExiting reports whether a pod and its replacements have ended as often as a container may restart. The deployment may be nil.
+// keepExiting reports whether a pod and its replacements have ended as often as a container may restart, at least once during
+// the wait. The deployment may be nil.
 func (t *Tracker) keepExiting(d *appsv1.Deployment) bool {
-	if d == nil {
+	if d == nil || !t.sawExit {
 		return false
 	}
 	replicas := max(ptr.Deref(d.Spec.Replicas, 1), 1)

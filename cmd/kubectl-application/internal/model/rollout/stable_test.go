@@ -309,6 +309,13 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		"three pods that end with exit code 0": {reads: []read{
 			{0, []edit{ready(0)}, Pending, ""}, {50, []edit{ready(50), ends(2, 0, 50)}, Pending, ""}, {75, []edit{ready(75), ends(3, 0, 75)}, Failed, "exit code 0"},
 		}},
+		"three pods that ended six minutes before the wait": {reads: []read{{0, []edit{ready(-60), ends(3, 3, -360)}, Succeeded, ""}}},
+		"three pods that ended just before the wait": {reads: []read{
+			{0, []edit{ready(-10), ends(3, 3, -10)}, Pending, ""}, {50, []edit{ready(-10), ends(3, 3, -10)}, Succeeded, ""},
+		}},
+		"two pods that ended before the wait, and one during it": {reads: []read{
+			{0, []edit{ready(-10), ends(2, 3, -10)}, Pending, ""}, {20, []edit{ready(20), ends(3, 3, 20)}, Failed, "3 pods have ended"},
+		}},
 		"three pods that ended long before the wait": {reads: []read{{0, []edit{ready(-60), ends(3, 3, -3600)}, Succeeded, ""}}},
 		"drained pods, and a timeout":                {change: timeout(70), reads: passesDespite(drained)},
 		"preempted pods, and a timeout":              {change: timeout(70), reads: passesDespite(preempted)},

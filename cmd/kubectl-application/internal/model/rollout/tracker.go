@@ -39,6 +39,8 @@ type Tracker struct {
 	// lastEviction and lastExit describe the latest ones.
 	evicted, exited        sets.Set[types.UID]
 	lastEviction, lastExit string
+	// sawExit is set once a pod has exited after the first read.
+	sawExit bool
 	// endedAt is when the last of those pods was observed, unless that was at the first read.
 	endedAt time.Time
 	// blocker identifies the generation and reason of a blocking condition, which was first observed at blockedSince.
