@@ -48,8 +48,8 @@ func (i *Input) missedFields(objects []Object) []string {
 	for n, app := range built {
 		fields := differingFields("spec", app.Object["spec"], configured[n].Object["spec"])
 		if len(fields) > 0 {
-			warnings = append(warnings, fmt.Sprintf("%s: kustomize does not update %s of Application %s, because it does not know Applications. "+
-				"To correct that, %s", i.kustomize, strings.Join(fields, ", "), app.GetName(), kustomize.AddConfiguration))
+			warnings = append(warnings, fmt.Sprintf("%s: kustomize does not update %s of Application %s, "+
+				"because its configuration for Applications is missing or outdated. To correct that, %s", i.kustomize, strings.Join(fields, ", "), app.GetName(), kustomize.AddConfiguration))
 		}
 	}
 	return warnings

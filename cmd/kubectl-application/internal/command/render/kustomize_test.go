@@ -13,11 +13,12 @@ import (
 )
 
 const (
-	configured   = "configurations: [kustomize.yaml]\n"
-	newTag       = "images: [{name: shop, newTag: '2'}]\n"
-	newSettings  = "configMapGenerator: [{name: settings, literals: [URL=https://shop.example]}]\n"
-	onlyWeb      = "resources: [web.yaml]\n"
-	withSettings = "envFrom: [{configMapRef: {name: %s}}]"
+	configured    = "configurations: [kustomize.yaml]\n"
+	newTag        = "images: [{name: shop, newTag: '2'}]\n"
+	newSettings   = "configMapGenerator: [{name: settings, literals: [URL=https://shop.example]}]\n"
+	newAnnotation = "commonAnnotations: {team: new}\n"
+	onlyWeb       = "resources: [web.yaml]\n"
+	withSettings  = "envFrom: [{configMapRef: {name: %s}}]"
 )
 
 func web(fields string) string {
@@ -92,6 +93,10 @@ func TestKustomizationThatMissesFieldsOfAnApplicationDrawsAWarning(t *testing.T)
 		"a generated ConfigMap with the configuration": {
 			application: web(fmt.Sprintf(withSettings, "settings")), kustomization: onlyWeb + newSettings + configured,
 		},
+		"annotations with an older copy of the configuration": {
+			application: migrating, kustomization: onlyWeb + newAnnotation + "configurations: [older.yaml]",
+			want: "spec.podAnnotations of Application web, because .* missing or outdated",
+		},
 		"only labels": {application: migrating, kustomization: onlyWeb + "labels: [{pairs: {team: a}, includeTemplates: true}]"},
 		"an own configuration that contradicts ours": {
 			application: migrating, kustomization: onlyWeb + newTag + "configurations: [own.yaml]",
@@ -116,10 +121,40 @@ func TestKustomizationThatMissesFieldsOfAnApplicationDrawsAWarning(t *testing.T)
 			root := writeFiles(t, map[string]string{
 				"kustomization.yaml": tc.kustomization, "web.yaml": tc.application, "kustomize.yaml": string(configuration),
 				"base/Kustomization": tc.base, "base/web.yaml": tc.application, "base/kustomize.yaml": string(configuration),
-				"own.yaml": "replicas: [{group: application.mycompany.io, kind: Application, path: spec/replicas}]",
+				"older.yaml": "images: [{kind: Application, path: spec/image}]",
+				"own.yaml":   "replicas: [{group: application.mycompany.io, kind: Application, path: spec/replicas}]",
 			})
 			expectWarning(t, tc.want, "--kustomize="+root)
 		})
+	}
+}
+
+func TestCommonAnnotationsReachTheChildrenWithTheConfiguration(t *testing.T) {
+	configuration, err := os.ReadFile("../../../../../deploy/samples/gitops/kustomize.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const exposed, old = "port: 80, expose: ClusterIP, ", "metadata: {annotations: {team: old}}"
+	for name, tc := range map[string]struct {
+		fields string
+		places int
+	}{
+		"the pods of a worker": {places: 1},
+		"empty annotations":    {fields: exposed + "serviceAnnotations: {}, deployment: {metadata: {annotations: {}}}", places: 3},
+		"imported annotations": {
+			fields: exposed + "podAnnotations: {team: old}, serviceAnnotations: {team: old}, deployment: {" + old + "}", places: 3,
+		},
+		"annotations in partial objects": {
+			fields: exposed + "service: {" + old + "}, deployment: {" + old + "}", places: 3,
+		},
+	} {
+		root := writeFiles(t, map[string]string{
+			"kustomization.yaml": onlyWeb + newAnnotation + configured, "web.yaml": web(tc.fields), "kustomize.yaml": string(configuration),
+		})
+		stdout, stderr, err := run(t, "", "--kustomize="+root)
+		if got := strings.Count(stdout, "team: new"); err != nil || got != tc.places || strings.Contains(stderr, "Warning") {
+			t.Errorf("%s: the annotation is in %d places, want %d; %v %s", name, got, tc.places, err, stderr)
+		}
 	}
 }
 

@@ -1,4 +1,4 @@
-# Lists the fields of an Application that hold images, the replica count, labels and the names of other objects.
+# Lists the fields of an Application that hold images, the replica count, labels, annotations and the names of other objects.
 # kustomize knows such fields only for built-in kinds. Copy this file beside your kustomization.yaml, and add:
 #   configurations: [kustomize.yaml]
 images:
@@ -15,6 +15,11 @@ templateLabels: # for labels with includeTemplates
 commonLabels: # for labels with includeSelectors; an Application's selector is immutable, and stays as it is
 - {group: application.mycompany.io, kind: Application, path: spec/labels, create: true}
 - {group: application.mycompany.io, kind: Application, path: spec/podLabels, create: true}
+commonAnnotations: # only the pods' annotations are created; those of a Service would be invalid without expose
+- {group: application.mycompany.io, kind: Application, path: spec/podAnnotations, create: true}
+- {group: application.mycompany.io, kind: Application, path: spec/serviceAnnotations}
+- {group: application.mycompany.io, kind: Application, path: spec/service/metadata/annotations}
+- {group: application.mycompany.io, kind: Application, path: spec/deployment/metadata/annotations}
 nameReference:
 - kind: ConfigMap
   version: v1
