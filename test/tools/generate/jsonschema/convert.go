@@ -3,12 +3,13 @@ package main
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/utils/ptr"
 )
 
-// schema has the keywords of JSON Schema that the CRD uses. Rules in CEL have no equivalent.
+// schema has the keywords of JSON Schema that the CRD uses. Of the rules in CEL, only a list of values has an equivalent.
 type schema struct {
 	Dialect     string                 `json:"$schema,omitempty"`
 	Description string                 `json:"description,omitempty"`
@@ -45,7 +46,7 @@ func (o otherFields) MarshalJSON() ([]byte, error) {
 
 func convert(from *apiextensionsv1.JSONSchemaProps) *schema {
 	s := &schema{
-		Description: from.Description, Enum: from.Enum, Pattern: from.Pattern,
+		Description: from.Description, Enum: enumOf(from), Pattern: from.Pattern,
 		Minimum: from.Minimum, Maximum: from.Maximum,
 		MinLength: from.MinLength, MaxLength: from.MaxLength,
 		MinItems: from.MinItems, MaxItems: from.MaxItems,
@@ -82,6 +83,21 @@ func convert(from *apiextensionsv1.JSONSchemaProps) *schema {
 	}
 	slices.Sort(s.Required)
 	return s
+}
+
+// enumOf returns the values that a field allows. The CRD lists most of them in a rule.
+func enumOf(from *apiextensionsv1.JSONSchemaProps) []apiextensionsv1.JSON {
+	for _, validation := range from.XValidations {
+		list, isList := strings.CutPrefix(validation.Rule, "self in ")
+		if !isList {
+			continue
+		}
+		var values []apiextensionsv1.JSON
+		if err := json.Unmarshal([]byte(list), &values); err == nil { // otherwise the rule has further conditions
+			return values
+		}
+	}
+	return from.Enum
 }
 
 // orNull makes a schema accept null too, and returns it.
