@@ -130,18 +130,22 @@ func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps, portEd
 	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
 	isInGit := isSyncedFromGit(app)
 	editApplication := "edit Application " + app.Name + ": "
+	value, pronoun := "the live value", "it"
+	if len(ownership.GroupByField(result.Conflicts)) > 1 {
+		value, pronoun = "the live values", "them"
+	}
 	switch {
 	case isInGit && onlyCopies && needsPolicy:
-		return commitToGit("the live value and hotfixPolicy: Absorb")
+		return commitToGit(value + " and hotfixPolicy: Absorb")
 	case isInGit && onlyCopies:
-		return commitToGit("the live value")
+		return commitToGit(value)
 	case !isInGit && needsPolicy && isPolicyEnough(app, result):
-		return editApplication + setAbsorb + ", which replaces the live value unless you copy it first"
+		return editApplication + setAbsorb + ", which replaces " + value + " unless you copy " + pronoun + " first"
 	}
 
 	edits := slices.Clone(portEdits)
 	if needsEqualValues {
-		edits = append(edits, "copy the live value")
+		edits = append(edits, "copy "+value)
 	}
 	if needsPolicy {
 		edits = append(edits, setAbsorb)

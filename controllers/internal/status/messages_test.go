@@ -179,6 +179,7 @@ func TestHotfixMessageNamesTheStepThatFitsTheConflicts(t *testing.T) {
 	app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
 	for want, conflicts := range map[string][]ownership.Conflict{
 		"The live values of Deployment web stay": {edited(".image", ""), edited(`.env[name="A"].value`, "")},
+		"copy the live values, and":              {edited(".image", ""), edited(`.env[name="A"].value`, "")},
 		"Change one of the two fields":           {edited(`.env[name="A"].valueFrom`, main+`.env[name="A"].value`)},
 		"Edit Application web: set spec.port to the number of the live port, and set": {
 			edited(`.ports[containerPort=9090,protocol="TCP"].name`, main+`.ports[containerPort=8080,protocol="TCP"]`),

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"slices"
+
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -19,4 +21,8 @@ func verdictOf(standing rollback.Standing) verdict {
 		rollback.Crashed:    {"crashed after its rollout", state.Failing},
 		rollback.Failing:    {"pods are failing", state.Failing},
 	}[standing]
+}
+
+func offersRollback(revisions []rollback.Entry) bool {
+	return slices.ContainsFunc(revisions, func(entry rollback.Entry) bool { return entry.Command != "" })
 }

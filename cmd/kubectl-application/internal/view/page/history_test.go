@@ -75,6 +75,9 @@ func TestHistoryOffersARollbackOnlyToRevisionsThatAreNotKnownToFail(t *testing.T
 			if !hasClass(table, "history") {
 				continue
 			}
+			if heading := text(all(table, "th")[3]); strings.Contains(heading, "command") != strings.Contains(text(table), "kubectl") {
+				t.Errorf("%s: the heading %q does not fit the rows", name, heading)
+			}
 			for _, row := range all(table, "tr")[1:] {
 				cells := all(row, "td")
 				got = append(got, strings.TrimSpace(text(cells[0])+" | "+text(cells[1])+" | "+text(cells[3])))

@@ -66,6 +66,7 @@ var (
 
 var parsed = template.Must(template.New("page").Funcs(template.FuncMap{
 	"text": printable.Text, "tone": tone, "severity": state.SeverityOf, "image": imageOf, "verdict": verdictOf,
+	"offersRollback": offersRollback,
 }).Parse(source))
 
 // Write renders the page. It escapes both HTML and unprintable characters in all text that comes from objects.

@@ -84,12 +84,14 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *status.Report, now time.T
 	if err := table.Write(out, terminal, facts...); err != nil {
 		return err
 	}
-	why := r.Waiting
-	if !r.InSync {
-		why = r.Message
+	messages := []string{r.Waiting}
+	if !r.InSync || r.Synced == v1alpha1.ReasonFieldsMutated {
+		messages = append(messages, r.Message)
 	}
-	if why != "" {
-		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, why))
+	for _, message := range messages {
+		if message != "" {
+			fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, message))
+		}
 	}
 	if unreachable := r.Unreachable(); unreachable != "" && r.InSync {
 		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, unreachable))
@@ -112,7 +114,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *status.Report, now time.T
 			return err
 		}
 	}
-	if err := writeEvents(out, terminal, r.EventsAfter([]string{why}), now); err != nil {
+	if err := writeEvents(out, terminal, r.EventsAfter(messages), now); err != nil {
 		return err
 	}
 	return writeNext(out, terminal, r.Next)

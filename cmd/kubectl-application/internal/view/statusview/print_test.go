@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -119,5 +120,20 @@ func TestRepeatedMessageIsPrintedInFullOnce(t *testing.T) {
 	}
 	if r.Events[0].Message != conflict {
 		t.Errorf("the report, which is also printed as JSON, has changed: %q", r.Events[0].Message)
+	}
+}
+
+func TestStatusNamesMutatedFieldsWithoutAnEvent(t *testing.T) {
+	const message = "Deployment web matches the spec except for .spec.minReadySeconds"
+	for reason, isPrinted := range map[string]bool{v1alpha1.ReasonFieldsMutated: true, v1alpha1.ReasonSynced: false} {
+		s := statustest.State(nil)
+		synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced)
+		synced.Reason = reason
+		synced.Message = message
+		var out bytes.Buffer
+		err := writeOne(&out, cli.Terminal{}, status.New(shell.Target{}, s, nil), statustest.Now)
+		if err != nil || strings.Contains(out.String(), message) != isPrinted {
+			t.Errorf("%s: got %v:\n%s", reason, err, &out)
+		}
 	}
 }
