@@ -18,7 +18,6 @@ commonLabels: # for labels with includeSelectors; an Application's selector is i
 commonAnnotations: # only the pods' annotations are created; those of a Service would be invalid without expose
 - {group: application.mycompany.io, kind: Application, path: spec/podAnnotations, create: true}
 - {group: application.mycompany.io, kind: Application, path: spec/serviceAnnotations}
-- {group: application.mycompany.io, kind: Application, path: spec/service/metadata/annotations}
 - {group: application.mycompany.io, kind: Application, path: spec/deployment/metadata/annotations}
 nameReference:
 - kind: ConfigMap

@@ -292,6 +292,14 @@ var _ = Describe("An import beside another tool", func() {
 		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes"), 2, 3)
 	})
 
+	It("warns of Pulumi if the Application exists before the adoption", func(ctx SpecContext) {
+		givenWrites(ctx, "pulumi-kubernetes")
+		givenHandled(ctx, "{image: 'registry.example/web:1', selector: {matchLabels: {app: web}}}")
+		r := plugin(ctx, "adopt", "web", "--yes")
+		Expect(r.code).To(BeZero())
+		Expect(r.stderr).To(MatchRegexp("Warning: Pulumi deletes Deployment web .*retainOnDelete"))
+	})
+
 	It("keeps the IP families of a Service that was saved without managedFields, and names its address", func(ctx SpecContext) {
 		givenWrites(ctx, "")
 		mustKubectl(ctx, "expose", "deployment/web", "--port=80", `--overrides={"spec": {"ipFamilies": ["IPv6"]}}`)

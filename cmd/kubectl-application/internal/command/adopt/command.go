@@ -73,6 +73,9 @@ func (o *options) run(ctx context.Context, names []string) error {
 			writer.Println(job.Name + ": failed: " + job.Err.Error())
 		} else if len(plan.Steps) > 0 {
 			writer.Println(job.Name + ": " + strings.Join(plan.Steps, "; "))
+			for _, warning := range plan.Warnings {
+				fmt.Fprintln(o.factory.ErrOut, "Warning: "+warning)
+			}
 			application := s.Application // the job must not retain the whole state
 			job.Send = func(ctx context.Context) error { return writer.AdoptRestored(ctx, application, plan, deadline()) }
 		} else if plan.Note != "" {

@@ -42,7 +42,7 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 	}
 	want := "Warning: standard input, document 7: yaml: unmarshal errors: line 3: key \"a\" already set in map; the last one counts.\n" +
 		"Skipped: ConfigMap \"other\" of v1 is neither a Deployment nor a Service.\n" +
-		"The file leaves out these labels and annotations of the objects: argocd.argoproj.io/tracking-id.\n"
+		"The file leaves out these labels and annotations, which adopted objects keep: argocd.argoproj.io/tracking-id.\n"
 	if stderr != want {
 		t.Errorf("stderr is %q, want %q", stderr, want)
 	}

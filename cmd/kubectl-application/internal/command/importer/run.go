@@ -206,7 +206,7 @@ func (b *batch) printLeftOutMetadata() {
 		keys.Insert(p.LeftOutMetadata...)
 	}
 	if keys.Len() > 0 {
-		b.printLine("The file leaves out these labels and annotations of the objects: " + strings.Join(sets.List(keys), ", ") + ".")
+		b.printLine("The file leaves out these labels and annotations, which adopted objects keep: " + strings.Join(sets.List(keys), ", ") + ".")
 	}
 }
 

@@ -144,8 +144,8 @@ func TestCommonAnnotationsReachTheChildrenWithTheConfiguration(t *testing.T) {
 		"imported annotations": {
 			fields: exposed + "podAnnotations: {team: old}, serviceAnnotations: {team: old}, deployment: {" + old + "}", places: 3,
 		},
-		"annotations in partial objects": {
-			fields: exposed + "service: {" + old + "}, deployment: {" + old + "}", places: 3,
+		"other annotations in a partial object": {
+			fields: exposed + "serviceAnnotations: {a: b}, service: {metadata: {annotations: {c: d}}}", places: 2,
 		},
 	} {
 		root := writeFiles(t, map[string]string{

@@ -47,7 +47,7 @@ func CountWarning(scaler string, live *unstructured.Unstructured) string {
 	}
 	count, _, _ := unstructured.NestedFieldNoCopy(live.Object, "spec", "replicas")
 	return fmt.Sprintf("The file lacks the replica count of %v, which %s has set, so a new cluster would start with one pod. "+
-		`That is right for a controller that keeps scaling. If a person or a script has chosen the count, add "replicas: %[1]v" to the spec`,
+		`That is right for a downscaler or any other tool that keeps scaling. If the count is meant to stay, add "replicas: %[1]v" to the spec`,
 		count, scaler)
 }
 

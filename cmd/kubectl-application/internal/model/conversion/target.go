@@ -179,7 +179,8 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 		allocated = append(allocated, "ipFamilies")
 	} else if c.form == ShortForm && spec["clusterIP"] != corev1.ClusterIPNone {
 		c.note("service", "The Service has no managedFields, so its clusterIP and the node ports of a load balancer count as allocated, "+
-			"and are left out. If you have chosen them, add them to spec.service.")
+			"and are left out. If you have chosen them, add them to spec.service. "+
+			"Any ipFamilies are kept; remove them if the cluster has chosen them.")
 	}
 	isOwned := c.isOwned(object)
 	for _, field := range allocated {

@@ -12,4 +12,4 @@ var Configuration string
 
 // AddConfiguration is the step that makes kustomize update Applications, as the end of a sentence.
 const AddConfiguration = "copy the operator's deploy/samples/gitops/kustomize.yaml beside the kustomization.yaml that lists the Application, " +
-	"and make sure that it has this line: configurations: [kustomize.yaml]"
+	"and make sure that kustomization.yaml has this line: configurations: [kustomize.yaml]"

@@ -28,6 +28,8 @@ type Restored struct {
 	Unowned []*unstructured.Unstructured
 	// Steps describe the adoption. There are none if it is finished.
 	Steps []string
+	// Warnings name the tools that can delete the adopted objects.
+	Warnings []string
 	// EndsWait is set if Velero's label is to be removed, so that the operator creates the children that the backup lacks.
 	EndsWait bool
 	// Note explains why the Deployment is missing, if there is nothing to adopt yet.
@@ -88,9 +90,13 @@ func (r *Restored) add(child *children.Child) error {
 	if verdict := child.Verdict(WithConsent(child.Live, child.App)); !verdict.MayTouch() {
 		return fmt.Errorf("%s %s", child.Reference(), printable.Text(verdict.Reason))
 	}
-	for _, effect := range (&tools.Adoption{Deployment: child.Live}).Effects() {
+	affected := &tools.Adoption{Deployment: child.Live, Objects: []*unstructured.Unstructured{child.Live}}
+	for _, effect := range affected.Effects() {
 		if effect.StopsAdoption && child.Object == appobject.Deployment {
 			return errors.New(effect.Text)
+		}
+		if effect.Deletes {
+			r.Warnings = append(r.Warnings, effect.Text)
 		}
 	}
 	difference, err := child.Intent.Compare(child.Live)

@@ -52,6 +52,8 @@ type Effect struct {
 	Text string
 	// StopsAdoption is set if the Deployment must not be adopted now.
 	StopsAdoption bool
+	// Deletes is set if the tool can delete the adopted objects.
+	Deletes bool
 }
 
 // affectedTool is a tool that an adoption stops or blocks, or that can delete the adopted objects.
@@ -61,6 +63,7 @@ type affectedTool struct {
 	consequence   string
 	step          func(*Adoption) string
 	stopsAdoption bool
+	deletes       bool
 }
 
 var affectedTools = []affectedTool{{
@@ -101,10 +104,12 @@ var affectedTools = []affectedTool{{
 	evidence:    writtenBy(func(manager string) bool { return manager == "HashiCorp" || manager == "Terraform" }),
 	consequence: "Terraform or OpenTofu deletes %s when you remove the resources from its code, even after the adoption.",
 	step:        says(`Replace each resource with a "removed" block that has "lifecycle { destroy = false }", and apply that code.`),
+	deletes:     true,
 }, {
 	evidence:    writtenBy(func(manager string) bool { return strings.HasPrefix(manager, "pulumi-") }),
 	consequence: "Pulumi deletes %s when you remove the resources from its program, even after the adoption.",
 	step:        says(`First give each resource the option retainOnDelete, and run "pulumi up". Only then remove the resources.`),
+	deletes:     true,
 }}
 
 // Effects returns the consequences of the adoption for each tool that its objects show.
@@ -113,7 +118,7 @@ func (a *Adoption) Effects() []Effect {
 	for _, tool := range affectedTools {
 		for _, name := range tool.evidence(a) {
 			text := fmt.Sprintf(tool.consequence, name) + " " + tool.step(a)
-			effects = append(effects, Effect{Text: text, StopsAdoption: tool.stopsAdoption})
+			effects = append(effects, Effect{Text: text, StopsAdoption: tool.stopsAdoption, Deletes: tool.deletes})
 		}
 	}
 	return effects
