@@ -1,0 +1,117 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/manual"
+)
+
+// canaryTool has the writes with which a tool takes over, as Flagger 1.44.0 and Argo Rollouts 1.9.1 send them.
+type canaryTool struct {
+	manager string
+	// podLabels are those of the tool's own pods, and servicePatch points the Service at them.
+	podLabels, servicePatch string
+	// selector is the field of the Service's manifest in Git, or empty.
+	selector string
+	// afterDeletion is the command for the tool's write once its object is deleted, or empty.
+	afterDeletion string
+	// movedFields are the spec's fields beside the image and the port during the move, and finalFields those after it.
+	movedFields, finalFields string
+}
+
+var (
+	flagger = canaryTool{
+		manager: "flagger", podLabels: `{app: web-primary}`,
+		servicePatch: `--type=json --patch='[{"op": "replace", "path": "/spec/selector", "value": {"app": "web-primary"}},
+			{"op": "replace", "path": "/spec/ports/1/targetPort", "value": 9100}]'`,
+	}
+	argoRollouts = canaryTool{
+		manager: "rollouts-controller", podLabels: `{app: web, owner: application-operator, rollouts-pod-template-hash: x}`,
+		servicePatch:  `--patch='{"spec": {"selector": {"app": "web", "owner": "application-operator", "rollouts-pod-template-hash": "x"}}}'`,
+		selector:      "selector: {app: web, owner: application-operator},",
+		afterDeletion: "kubectl patch service/web --field-manager=rollouts-controller --patch='spec: {selector: {rollouts-pod-template-hash: null}}'",
+		movedFields:   ", replicas: 3", finalFields: ", replicas: 0",
+	}
+)
+
+// runHere runs a script in the spec's namespace, confirms each question, and returns the output. Each command must succeed.
+func runHere(ctx context.Context, script string) string {
+	GinkgoHelper()
+	r := paste(ctx, `set -e; kubectl() { echo y | command kubectl "$@" --namespace=`+namespace+"; }\n"+script)
+	Expect(r.code).To(BeZero(), "%s\n%s%s", script, r.stdout, r.stderr)
+	return r.stdout
+}
+
+func (t canaryTool) takeOver(ctx context.Context) {
+	GinkgoHelper()
+	owner := runHere(ctx, "kubectl create configmap tool --output=jsonpath='{.metadata.uid}'") // in place of the Canary or the Rollout
+	file := writeFile(fmt.Sprintf(`---
+{apiVersion: apps/v1, kind: ReplicaSet,
+ metadata: {name: tool, labels: %[1]s, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: tool, uid: %[2]q, controller: true}]},
+ spec: {selector: {matchLabels: %[1]s},
+  template: {metadata: {labels: %[1]s}, spec: {containers: [{name: app, image: 'shop:1',
+   ports: [{name: app, containerPort: 8080}, {name: metrics, containerPort: 9100}]}]}}}}`,
+		t.podLabels, owner))
+	runHere(ctx, "kubectl create -f "+file+" && kubectl wait replicaset/tool --for=jsonpath='{.status.readyReplicas}'=1 --timeout=3m")
+	runHere(ctx, "kubectl patch service/web --field-manager="+t.manager+" "+t.servicePatch)
+	runHere(ctx, "kubectl patch deployment/web --field-manager="+t.manager+" --type=merge --patch='spec: {replicas: 0}'")
+}
+
+var _ = DescribeTable("The manual moves an exposed Application to a canary tool and back, and its Service keeps its address", withControllers,
+	func(ctx context.Context, tool canaryTool) {
+		const (
+			detached      = "port: 8080, additionalPorts: [{name: metrics, port: 9100}]"
+			exposed       = "port: 8080, additionalPorts: [{name: metrics, port: 9100, servicePort: 9100}], servicePort: 80, expose: NodePort, replicas: 3"
+			readService   = "kubectl get service/web --output=jsonpath='{.metadata.uid} {.spec.clusterIP} {.spec.ports[0].nodePort}'"
+			readEndpoints = "kubectl get endpointslices --selector=kubernetes.io/service-name=web " +
+				"--output=go-template='{{range .items}}{{range .endpoints}}{{if .conditions.ready}}{{.targetRef.name}} {{end}}{{end}}{{end}}'"
+		)
+		applyFile(ctx, clientSide, "{image: shop:1, "+exposed+"}")
+		awaitRollout(ctx)
+		service := runHere(ctx, readService)
+		servingPods := func() []string { return strings.Fields(runHere(ctx, readEndpoints)) }
+
+		// The file has the given spec by the time that the section applies it.
+		follow := func(heading, spec string) {
+			GinkgoHelper()
+			steps, err := manual.Scripts("deploy/docs/canary-tools.md", heading)
+			Expect(err).NotTo(HaveOccurred())
+			names := strings.NewReplacer("app.yaml", writeFile("---\n"+manifest("{"+spec+"}")), "canary/web", "configmap/tool")
+			for _, step := range steps {
+				runHere(ctx, names.Replace(step))
+				if strings.Contains(step, "delete canary/web") {
+					runHere(ctx, tool.afterDeletion)
+				}
+				Expect(runHere(ctx, readService)).To(Equal(service), step)
+				Eventually(servingPods).ShouldNot(BeEmpty(), step)
+			}
+		}
+
+		By("moving to the tool, with a Service that Flux applies, and releasing under the tool")
+		follow("## Move to a canary tool", "image: shop:1, "+detached+tool.movedFields)
+		Expect(env.ApplyYAML(ctx, "kustomize-controller", namespace, `{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {`+tool.selector+`
+			type: NodePort, ports: [{name: app, port: 80, targetPort: app}, {name: metrics, port: 9100, targetPort: metrics}]}}`)).To(Succeed())
+		tool.takeOver(ctx)
+		applyFile(ctx, clientSide, "{image: shop:2, "+detached+tool.finalFields+"}")
+		awaitServing(ctx, "shop:2")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeZero()))
+		Eventually(servingPods).Should(ConsistOf(HavePrefix("tool-")))
+
+		By("moving back, and releasing other ports and another count")
+		follow("## Move back", "image: shop:2, "+exposed)
+		runHere(ctx, "kubectl delete replicaset/tool")
+		applyFile(ctx, clientSide, `{image: shop:3, port: 9090, portName: http, servicePort: 80, expose: NodePort, replicas: 2,
+			additionalPorts: [{name: stats, port: 9200, servicePort: 9100}]}`)
+		awaitRollout(ctx)
+		Eventually(servingPods).Should(And(HaveLen(2), HaveEach(HavePrefix("web-"))))
+		Eventually(ctx, readyEndpoints).Should(Equal(map[string]int32{"web/http": 9090, "web/stats": 9200}))
+		Expect(runHere(ctx, readService)).To(Equal(service))
+	},
+	Entry("with Flagger's writes", flagger),
+	Entry("with the writes of Argo Rollouts", argoRollouts),
+)
