@@ -66,6 +66,16 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 
 	It("sends no requests other than watches", func(ctx context.Context) {
 		waitForRest(ctx, s)
+
+		// A requeue could send a request long after this test has ended.
+		requeues, err := env.Retries(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		for _, name := range []string{"web-0", "conflicting", "paused", "taken"} {
+			s.forceReconciles(ctx, name, 1)
+		}
+		Expect(env.Retries(ctx)).To(Equal(requeues), "no Application should be requeued")
+
+		waitForQuiet(ctx)
 		since := mark()
 		Consistently(func() cluster.Events { return operatorRequests(since) }).
 			WithContext(ctx).WithTimeout(idle).WithPolling(time.Second).Should(BeEmpty())

@@ -58,6 +58,7 @@ var structRows = map[string]structRow{
 	"partial-dns":     emptied("deployment: {spec: {template: {spec: {dnsConfig: {%s}}}}}", "searches: [a.example]"),
 	"partial-sidecar": emptied("deployment: {spec: {template: {spec: {containers: [{name: b, image: b, lifecycle: {%s}}]}}}}", "preStop: {sleep: {seconds: 1}}"),
 
+	"account": {"serviceAccountName: shop", "automountServiceAccountToken: false"},
 	"type":    {"expose: NodePort", "expose: LoadBalancer"},
 	"rolling": {"strategy: {rollingUpdate: {maxSurge: 2}}", "strategy: {type: Recreate}"},
 	"probe":   {"livenessProbe: {httpGet: {port: 80}}", "livenessProbe: {tcpSocket: {port: 80}}"},

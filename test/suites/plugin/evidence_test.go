@@ -116,6 +116,19 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Entry("if the log is slow", "--logs", faultproxy.Hang(time.Minute), "cannot read the log .*deadline"),
 	)
 
+	It("has the cause in the job's output and in an Event after the rollback has deleted the pod", func(ctx SpecContext) {
+		const cause = "ImagePullBackOff"
+		releaseWorkingRevision(ctx, "{image: a:1}")
+		givenSynced(ctx, failing+"}")
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring(cause)))
+
+		r := plugin(ctx, "wait", "web", "--timeout=1s", "--rollback-on-failure")
+		awaitServing(ctx, "a:1")
+		Eventually(ctx, podUIDs).Should(HaveLen(1))
+		Expect(r.stderr).To(ContainSubstring(cause))
+		Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonPodsFailing).Should(ContainElement(HaveField("Note", ContainSubstring(cause))))
+	})
+
 	It("survives an exit of the container and a scale of the Application while the log is read", func(ctx SpecContext) {
 		_, kubeconfig := serveLogs(faultproxy.Text(func(r *http.Request) string {
 			defer GinkgoRecover()

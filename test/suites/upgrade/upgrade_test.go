@@ -45,6 +45,32 @@ var _ = Describe("An upgrade", func() {
 		})
 	}
 
+	It("starts no release that a copied hotfix blocks, until the user adds Absorb", func(ctx SpecContext) {
+		recorded := upgradedReleases()
+		r := recorded[len(recorded)-1]
+		key := client.ObjectKey{Namespace: "shop", Name: "web"}
+		was := install(ctx, r)[key]
+		t := terminalIn(key.Namespace, nil)
+		run := func(script string) { t.expect(ctx, command{script: script}) }
+
+		By("sharing the image with kubectl, as after a hotfix that the spec has copied, and releasing another image")
+		run(`kubectl patch deployment/web --type=json --patch='[{"op": "add", "path": "/metadata/managedFields/-", "value": {
+			"manager": "kubectl-set", "operation": "Update", "apiVersion": "apps/v1", "fieldsType": "FieldsV1",
+			"fieldsV1": {"f:spec": {"f:template": {"f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {"f:image": {}}}}}}}}}]'`)
+		run(`kubectl patch appl/web --type=merge --patch='spec: {image: "web:blocked"}'`)
+
+		applyManifests(ctx, "default")
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		run("await appl/web .status.observedGeneration 2")
+		is := snapshot(ctx)[key]
+		Expect(is.condition(v1alpha1.ConditionSynced).Reason).To(Equal(v1alpha1.ReasonFieldConflict))
+		Expect(is.deployment.Spec).To(Equal(was.deployment.Spec))
+		Expect(is.pods).To(Equal(was.pods))
+
+		run(`kubectl patch appl/web --type=merge --patch='spec: {hotfixPolicy: Absorb}'`)
+		run("await deployment/web '.spec.template.spec.containers[0].image' web:blocked")
+	})
+
 	It("of only the CRD and the operator works under the roles of "+string(rolesRelease), func(ctx SpecContext) {
 		before := install(ctx, rolesRelease)
 		begin := auditMark()

@@ -70,7 +70,7 @@ func prose(text string) (rest string, anchors []string) {
 	var kept strings.Builder
 	code := false
 	for line := range strings.Lines(text) {
-		if strings.HasPrefix(line, "```") {
+		if strings.HasPrefix(strings.TrimSpace(line), "```") {
 			code = !code
 			continue
 		}
