@@ -122,7 +122,7 @@ var _ = Describe("Import, adoption and export lose no value silently", func() {
 		expectRoundTrip(ctx, text, nil)
 	})
 
-	DescribeTable("for labels that equal the operator's own,", func(ctx SpecContext, selector string, keepsInstance bool) {
+	DescribeTable("for labels that equal the operator's own,", func(ctx SpecContext, selector, instance string) {
 		const labels = "{app: web, run: web, app.kubernetes.io/name: web, app.kubernetes.io/instance: web}"
 		text := fmt.Sprintf(`---
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: %[1]s},
@@ -136,12 +136,12 @@ var _ = Describe("Import, adoption and export lose no value silently", func() {
 		_, _, copied := expectRoundTrip(ctx, text, nil)
 
 		Expect(copied).To(HaveKey("Service web metadata labels app.kubernetes.io/name"))
-		Expect(copied["Service web metadata labels app.kubernetes.io/instance"] == "web").To(Equal(keepsInstance))
+		Expect(copied["Service web metadata labels app.kubernetes.io/instance"]).To(Equal(instance))
 		Expect(theService(ctx).Labels).To(And(HaveKey("app"), HaveKey("app.kubernetes.io/name")), "an orphaned Service")
-		Expect(theService(ctx).Labels["app.kubernetes.io/instance"] == "web").To(Equal(keepsInstance), "an orphaned Service")
+		Expect(theService(ctx).Labels["app.kubernetes.io/instance"]).To(Equal(instance), "an orphaned Service")
 	},
-		Entry("if the selector has them", "{app.kubernetes.io/name: web, app.kubernetes.io/instance: web}", true),
-		Entry("if the selector lacks them", "{run: web}", false),
+		Entry("if the selector has them", "{app.kubernetes.io/name: web, app.kubernetes.io/instance: web}", "web"),
+		Entry("if the selector lacks them", "{run: web}", ""),
 	)
 
 	type countStory struct {

@@ -69,16 +69,17 @@ func (o *options) run(ctx context.Context, names []string) error {
 	err = state.EachSelected(ctx, lister, names, kube.Scope{}, func(s *state.State) {
 		plan, err := takeover.PlanRestored(ctx, c, s, !o.all)
 		job := &write.Job{Name: s.App.Name, Err: cmp.Or(s.Incomplete, err)}
-		if job.Err != nil {
+		switch {
+		case job.Err != nil:
 			writer.Println(job.Name + ": failed: " + job.Err.Error())
-		} else if len(plan.Steps) > 0 {
+		case len(plan.Steps) > 0:
 			writer.Println(job.Name + ": " + strings.Join(plan.Steps, "; "))
 			for _, warning := range plan.Warnings {
 				fmt.Fprintln(o.factory.ErrOut, "Warning: "+warning)
 			}
 			application := s.Application // the job must not retain the whole state
 			job.Send = func(ctx context.Context) error { return writer.AdoptRestored(ctx, application, plan, deadline()) }
-		} else if plan.Note != "" {
+		case plan.Note != "":
 			writer.Println(job.Name + ": " + plan.Note)
 		}
 		jobs = append(jobs, job)
