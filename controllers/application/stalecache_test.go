@@ -120,3 +120,15 @@ func TestWriteAfterARepeatedPatchIsChargedToTheBudget(t *testing.T) {
 	user.reconcile()
 	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonThrottled, "patch Deployment", "patch Deployment")
 }
+
+func TestApplicationIsConfirmedOnlyBeforeTheFirstRepairOfAChild(t *testing.T) {
+	user := userAtRest(t)
+	for _, want := range []bool{true, false} {
+		delete(user.s.cached["Service"].GetLabels(), "app")
+		user.reconcile()
+		user.expectWrites("apply Service")
+		if slices.Contains(user.s.uncachedReads, "Application") != want {
+			t.Errorf("read %v, want the Application: %t", user.s.uncachedReads, want)
+		}
+	}
+}
