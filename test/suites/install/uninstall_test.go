@@ -13,6 +13,20 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
+// Released manuals prescribe these commands for a restore with the operator stopped, so they must keep working.
+const (
+	stopForRestore = `kubectl scale deployment/application-operator --namespace application-operator-system --replicas=0`
+
+	giveConsent = `kubectl get deployments,services --all-namespaces --selector=owner=application-operator --no-headers \
+  --output=custom-columns=KIND:.kind,NAME:.metadata.name,NAMESPACE:.metadata.namespace | while read -r kind name namespace; do
+  kubectl annotate "$kind/$name" --namespace="$namespace" --overwrite "application.mycompany.io/adopt=$name" </dev/null
+done
+kubectl scale deployment/application-operator --namespace application-operator-system --replicas=2`
+
+	finishRestore = `kubectl wait --for=condition=Synced applications.application.mycompany.io --all --all-namespaces --timeout=10m
+kubectl annotate deployments,services --all-namespaces --selector=owner=application-operator application.mycompany.io/adopt-`
+)
+
 func uninstallSpecs(s *site) {
 	var before map[string][]types.UID
 	BeforeEach(func(ctx SpecContext) {
@@ -26,15 +40,14 @@ func uninstallSpecs(s *site) {
 	})
 
 	It("can keep all workloads, even after a restore from a backup", func(ctx SpecContext) {
-		commands := section("With the operator stopped")
-		Expect(s.run(ctx, commands[0])).To(Succeed())
+		Expect(s.run(ctx, stopForRestore)).To(Succeed())
 		Expect(s.StopOperator()).To(Succeed()) // the previous commands would have stopped its pods
 		// A restored Application has another UID, and its children no owner reference.
 		Expect(s.run(ctx, "kubectl delete appl/policy-delete --namespace shop --cascade=orphan")).To(Succeed())
 		s.apply(ctx, "policy-delete", "Delete")
-		Expect(s.run(ctx, commands[1])).To(Succeed())
+		Expect(s.run(ctx, giveConsent)).To(Succeed())
 		Expect(s.StartOperator(ctx)).To(Succeed())
-		Expect(s.run(ctx, commands[2])).To(Succeed())
+		Expect(s.run(ctx, finishRestore)).To(Succeed())
 		Expect(s.children(ctx)).To(Equal(before))
 
 		Expect(s.run(ctx, section("Keep what runs")[0])).To(Succeed())
