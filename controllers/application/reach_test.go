@@ -139,3 +139,18 @@ func TestDeploymentWaitsForUnreadableService(t *testing.T) {
 		t.Errorf("message %q", message)
 	}
 }
+
+// After several rejections, a lost race is reported at once. It still does not show that the spec has become valid.
+func TestServiceKeepsWaitingIfTheRetryOfAnInvalidDeploymentLosesARace(t *testing.T) {
+	r, s := appAtRest(t, false)
+	app := s.cached["Application"].(*v1alpha1.Application)
+	app.Spec.Image = "web:2"
+	app.Spec.Expose = v1alpha1.ExposeNodePort
+	for n, response := range []error{fixture.Invalid(), fixture.Invalid(), fixture.Invalid(), fixture.StaleVersion()} {
+		s.fails["apply Deployment"] = response
+		if _, err := reconcileOnce(t, r); err != nil || s.received("apply Service") {
+			t.Fatalf("attempt %d: requests %v, %v", n+1, s.requests, err)
+		}
+		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
+	}
+}

@@ -55,7 +55,9 @@ func (s *Set) snapshot(c *child) together.Child {
 		Existed: c.ID == desired.DeploymentID && s.mem.replicas != nil,
 	}
 	if r.Err != nil {
-		isUnanswered := r.Deferred() && c.hasPlan()
+		// A lost lock says nothing about the spec, even if earlier failures have made its outcome Rejected.
+		isInconclusive := r.Deferred() || outcome.IsStaleVersion(r.Err)
+		isUnanswered := isInconclusive && c.hasPlan()
 		snapshot.Invalid = outcome.NeedsNewSpec(r.Err) || isUnanswered
 	}
 	if r.Live == nil && c.live != nil {
