@@ -107,3 +107,25 @@ func TestRepeatAfterAStatusWriteIsNotChargedToTheBudget(t *testing.T) {
 		t.Errorf("requests %v, %v", s.requests, err)
 	}
 }
+
+func TestHeldBackServiceDoesNotFollowItsPods(t *testing.T) {
+	for name, event := range map[string]func(*trafficCluster){
+		"during a pause":                    func(c *trafficCluster) { c.amend("paused: true", unbuildable) },
+		"while a hotfix selects other pods": redirectService,
+		"before its adoption": func(c *trafficCluster) {
+			service := c.service()
+			service.OwnerReferences = nil
+			service.Annotations[v1alpha1.AnnotationAdopt] = service.Name
+			c.store(service)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newTrafficCluster(t, firstRelease, unnamed)
+			c.amend(onPort81)
+			annotateService(c)
+			c.onServiceWrite = func(_, after *corev1.Service) { t.Errorf("the Service got the ports %v", after.Spec.Ports) }
+			event(c)
+			c.finishRollout()
+		})
+	}
+}

@@ -1,6 +1,7 @@
 package child
 
 import (
+	"cmp"
 	"context"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -19,13 +20,9 @@ import (
 
 // bridgeMemory outlasts a spec, because the rollout of that spec goes on even if the next spec cannot be applied.
 type bridgeMemory struct {
-	// final is childPlan.final from the last reconcile in which the Service was in sync.
-	final *ownership.Intent
+	// released is the Service of the last spec that has reached the Deployment. It is nil if the Service has nothing to follow.
+	released *ownership.Intent
 }
-
-func (m *bridgeMemory) applied(plan childPlan) { m.final = plan.final }
-
-func (m *bridgeMemory) reachedFinalTargets() { m.final = nil }
 
 // bridge returns a plan with which the Service keeps its endpoints during the rollout of the Deployment.
 func (s *Set) bridge(c *child, plan childPlan) (childPlan, error) {
@@ -41,7 +38,7 @@ func (s *Set) bridge(c *child, plan childPlan) (childPlan, error) {
 		return plan, err
 	}
 	bridged.Conflicts = append(bridged.Conflicts, plan.Conflicts...)
-	return childPlan{Plan: bridged, final: plan.Target}, nil
+	return childPlan{Plan: bridged, isBridged: true}, nil
 }
 
 func (s *Set) interim(service *child, target *ownership.Intent) (*ownership.Intent, error) {
@@ -52,11 +49,12 @@ func (s *Set) interim(service *child, target *ownership.Intent) (*ownership.Inte
 // followRollout updates the targets of the Service to match the pods while the current spec cannot be applied to the
 // Service. The rollout removes the old pods regardless, so the Service would otherwise lose its endpoints.
 func (s *Set) followRollout(ctx context.Context, c *child) error {
-	if c.result.InSync() {
-		c.mem.bridge.applied(c.plan)
+	deployment, exists := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
+	if c.ID != desired.ServiceID || !exists {
 		return nil
 	}
-	final, err := s.fallback(c)
+	s.rememberRelease(c, deployment)
+	final, err := s.fallback(c, deployment)
 	if err != nil || final == nil {
 		return err
 	}
@@ -67,7 +65,7 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
-	if s.isRedirected(c, yielded.Target) {
+	if isRedirected(c, yielded.Target, deployment) {
 		return nil
 	}
 	interim, err := s.interim(c, yielded.Target)
@@ -91,45 +89,44 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 		return err
 	}
 	if interim == yielded.Target {
-		c.mem.bridge.reachedFinalTargets()
+		c.mem.bridge.released = nil
 	}
 	return nil
 }
 
 // isRedirected reports whether a Service keeps a selector of another manager that misses the Deployment's pods. Its targets then
 // belong to the pods that it does select.
-func (s *Set) isRedirected(service *child, yielded *ownership.Intent) bool {
+func isRedirected(service *child, yielded *ownership.Intent, deployment *appsv1.Deployment) bool {
 	if _, setsSelector := yielded.Value(fieldpath.MakePathOrDie("spec", "selector")); setsSelector {
 		return false
 	}
 	selector := service.live.(*corev1.Service).Spec.Selector
-	pods := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment).Spec.Template
-	return !labels.SelectorFromSet(selector).Matches(labels.Set(pods.Labels))
+	return !labels.SelectorFromSet(selector).Matches(labels.Set(deployment.Spec.Template.Labels))
 }
 
-// fallback returns the intent to apply to a Service whose desired state cannot be applied, or nil. That is the live Service with
-// targets that reach the Deployment's pods. It comes from the cluster alone wherever possible, so that a restart changes nothing.
-func (s *Set) fallback(c *child) (*ownership.Intent, error) {
-	if c.ID != desired.ServiceID || s.app.Spec.Paused || !isHeldBack(c.result) {
-		return nil, nil
+// rememberRelease records which spec a Service has to follow if it is held back.
+func (s *Set) rememberRelease(c *child, deployment *appsv1.Deployment) {
+	mem := &c.mem.bridge
+	hasRestartedDuringRollout := s.mem.serving == nil && deployment.Status.ReadyReplicas > 0
+	switch {
+	case c.result.InSync() && !c.result.Bridged:
+		mem.released = nil
+	case s.byID(desired.DeploymentID).result.InSync():
+		mem.released = cmp.Or(c.result.Intent, mem.released) // a Service that could not be read has no intent
+	case hasRestartedDuringRollout:
+		mem.released = cmp.Or(mem.released, c.result.Intent) // the current spec is the best guess for that of the rollout
 	}
-	deployment, exists := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
-	if !exists || c.live == nil || !metav1.IsControlledBy(c.live, s.app) {
-		return nil, nil
-	}
-	if c.result.Intent == nil { // the spec cannot be built
-		return c.mem.bridge.final, nil
-	}
-	retargeted, err := reach.Retarget(s.Applier.Types, c.result.Intent, c.live, deployment)
-	if err != nil || retargeted != nil || c.mem.bridge.final == nil {
-		return retargeted, err
-	}
+}
 
-	// The pods may belong to an earlier spec, whose rollout is still in progress.
-	if c.result.Outcome == outcome.Waiting {
-		return c.mem.bridge.final, nil
+// fallback returns the intent for a held-back Service, or nil. That is the live Service with those targets of the last released
+// spec that the pods declare. The current spec may never reach the pods, and a hotfix may have undone the released one.
+func (s *Set) fallback(c *child, deployment *appsv1.Deployment) (*ownership.Intent, error) {
+	released := c.mem.bridge.released
+	isControlled := c.live != nil && metav1.IsControlledBy(c.live, s.app)
+	if released == nil || !isControlled || s.app.Spec.Paused || !isHeldBack(c.result) {
+		return nil, nil
 	}
-	return reach.Retarget(s.Applier.Types, c.mem.bridge.final, c.live, deployment)
+	return reach.Retarget(s.Applier.Types, released, c.live, deployment)
 }
 
 // isHeldBack reports whether a child stays as it is until somebody acts. After any other failure, the retry applies the whole spec.

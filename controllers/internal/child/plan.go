@@ -19,8 +19,8 @@ import (
 // childPlan is the plan for the apply of a child. A step that adapts it returns a new value; Set.apply shows their order.
 type childPlan struct {
 	*ssa.Plan
-	// final is the desired state after the rollout, if the plan gives a Service an interim state. Otherwise it is nil.
-	final *ownership.Intent
+	// isBridged is set if the plan gives a Service an interim state, which is valid only during the rollout.
+	isBridged bool
 	// preserve are the fields that are sent with their live values, because admission has chosen those. It may be nil.
 	preserve *fieldpath.Set
 }
@@ -46,7 +46,7 @@ func (c *child) setPlan(plan childPlan) {
 	c.plan = plan
 	c.result.Conflicts = plan.Conflicts
 	c.result.Difference = plan.Difference
-	c.result.Bridged = plan.final != nil
+	c.result.Bridged = plan.isBridged
 }
 
 // planAll migrates and plans each child. Its only writes are patches of managedFields.

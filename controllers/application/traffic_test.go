@@ -1,0 +1,181 @@
+package application
+
+import (
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+// harm is a way in which a story goes wrong for the clients of the Service.
+type harm string
+
+const (
+	cutOff     harm = "a write leaves a working Service without pods"
+	movedEarly harm = "a write moves traffic to another program before the Service has taken the release"
+	leftBehind harm = "the Service reaches no program in the end"
+)
+
+// exception permits a harm in some stories. Its name is its wording in guarantees.md.
+type exception struct {
+	name    string
+	permits harm
+	covers  func(trafficStory) bool
+}
+
+var exceptions = []exception{
+	{
+		name: "The Application is paused during the rollout", permits: leftBehind,
+		covers: func(s trafficStory) bool { return s.has("pause") && s.has("released") },
+	},
+	{
+		name: "A hotfix changes the Service's selector or target, or the pods' ports", permits: leftBehind,
+		covers: func(s trafficStory) bool { return s.has("hotfix of the selector", "hotfix of the ports") },
+	},
+	{
+		name: "The new pods do not declare the new target as a port, or still declare the old one", permits: leftBehind,
+		covers: func(s trafficStory) bool { return s.has("proxy moved", "old port stays declared") },
+	},
+	{
+		name: "The operator restarts while a later spec cannot be applied", permits: leftBehind,
+		covers: func(s trafficStory) bool {
+			if s.has("rejected spec") {
+				return s.has(operatorIsDown)
+			}
+			return s.has("unbuildable spec", "rejected third port") && !s.has(operatorRuns)
+		},
+	},
+	{
+		name: "The release has reached the Deployment", permits: movedEarly,
+		covers: func(s trafficStory) bool {
+			return leavesAnotherProgram(s) && s.has("Service in conflict", "Service rejected", "Service rejected during a rollout")
+		},
+	},
+	{
+		name: "The release is rejected, and the operator restarts during an earlier rollout", permits: movedEarly,
+		covers: func(s trafficStory) bool {
+			return leavesAnotherProgram(s) && s.has("Deployment rejected during a rollout") && s.has(operatorRestarts)
+		},
+	},
+}
+
+func leavesAnotherProgram(s trafficStory) bool {
+	return s.has("proxy removed", "proxy bypassed", "maintenance ended")
+}
+
+// TestServiceKeepsItsTraffic plays each combination of a change, its fate, a second event and a restart. With -v, it prints
+// the number of stories for each harm and each exception.
+func TestServiceKeepsItsTraffic(t *testing.T) {
+	const sampleStep = 17 // a prime, so that the sample varies in each dimension
+	stories := trafficStories()
+	played := 0
+	harmed := map[harm]int{}
+	excused := map[string]int{}
+	for i, story := range stories {
+		if testing.Short() && i%sampleStep != 0 {
+			continue
+		}
+		t.Run(strings.Join(story.parts(), ","), func(t *testing.T) {
+			played++
+			for found := range judge(t, story) {
+				harmed[found]++
+				n := slices.IndexFunc(exceptions, func(e exception) bool { return e.permits == found && e.covers(story) })
+				if n < 0 {
+					t.Error(found)
+					continue
+				}
+				excused[exceptions[n].name]++
+			}
+		})
+	}
+
+	t.Logf("of %d stories: %v", played, harmed)
+	for _, e := range exceptions {
+		t.Logf("%d stories: %s", excused[e.name], e.name)
+		if played == len(stories) && excused[e.name] == 0 {
+			t.Errorf("no story needs the exception %q", e.name)
+		}
+	}
+}
+
+func TestGuaranteeOnHeldBackServicesHasTheExceptionsOfTheStories(t *testing.T) {
+	page, err := os.ReadFile("../../deploy/docs/guarantees.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(page), "\n### A Service that cannot be updated")
+	section, _, _ = strings.Cut(section, "\n#")
+	if stated := strings.Count(section, "\n- "); stated != len(exceptions) {
+		t.Errorf("the guarantee has %d exceptions, and the test has %d", stated, len(exceptions))
+	}
+	for _, e := range exceptions {
+		if !strings.Contains(section, "\n- "+e.name) {
+			t.Errorf("the guarantee lacks the exception %q", e.name)
+		}
+	}
+}
+
+// judge plays a story, and checks each write of the Service and its final state.
+func judge(t *testing.T, story trafficStory) sets.Set[harm] {
+	c := newTrafficCluster(t, firstRelease, story.change.before)
+	if answering(c.service(), c.available).Len() != 1 {
+		t.Fatalf("the first release does not work: %v", c.service().Spec)
+	}
+	harms := sets.New[harm]()
+	hasTakenRelease := false
+	c.onServiceWrite = func(before, after *corev1.Service) {
+		was, is := answering(before, c.available), answering(after, c.available)
+		hasTakenRelease = hasTakenRelease || after.Labels["release"] == "second"
+		switch {
+		case was.Len() == 0:
+			// There was no traffic to lose.
+		case is.Len() == 0:
+			harms.Insert(cutOff)
+		case !hasTakenRelease && !was.IsSuperset(is):
+			harms.Insert(movedEarly)
+		}
+	}
+	story.play(c)
+	if answering(c.service(), c.available).Len() == 0 {
+		harms.Insert(leftBehind)
+	}
+	return harms
+}
+
+// maintenancePod belongs to another workload, and is always available.
+var maintenancePod = corev1.PodTemplateSpec{
+	ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": "maintenance", "role": "standby"}},
+	Spec: corev1.PodSpec{Containers: []corev1.Container{
+		{Name: "maintenance", Args: []string{"80"}, Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 80}}},
+	}},
+}
+
+// answering returns the programs that get the requests to a Service. It shares no code with package reach, whose assumptions it checks.
+func answering(service *corev1.Service, available []corev1.PodTemplateSpec) sets.Set[string] {
+	programs := sets.New[string]()
+	for _, pod := range append(slices.Clone(available), maintenancePod) {
+		if !labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(pod.Labels)) {
+			continue
+		}
+		container := pod.Spec.Containers[0]
+		target := service.Spec.Ports[0].TargetPort.String()
+		for _, port := range container.Ports {
+			if port.Name == target {
+				target = strconv.Itoa(int(port.ContainerPort))
+			}
+		}
+		switch target {
+		case container.Args[0]:
+			programs.Insert(container.Name)
+		case pod.Annotations["proxy"]:
+			programs.Insert("proxy")
+		}
+	}
+	return programs
+}
