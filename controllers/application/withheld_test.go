@@ -94,3 +94,29 @@ func TestWithheldPatchOfClaimsIsForgottenOnceTheClaimsAreGone(t *testing.T) {
 		})
 	}
 }
+
+func TestReleaseDuringAPauseGoesOutDespiteAWithheldPatchOfClaims(t *testing.T) {
+	for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
+		t.Run(string(policy), func(t *testing.T) {
+			user := withDeniedPatch(t)
+			user.setPaused(true)
+			user.edit(func(spec *v1alpha1.ApplicationSpec) {
+				spec.Image = "web:2"
+				spec.ConflictPolicy = policy
+			})
+			clear(user.s.fails)
+			user.s.failsOnce["patch Deployment"] = fixture.DeniedByAdmissionPolicy()
+			user.setPaused(false)
+			user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonSynced,
+				"patch Deployment", "try Deployment", "patch Deployment", "apply Deployment")
+		})
+	}
+}
+
+// The patch could replace the pods.
+func TestWithheldPatchOfClaimsIsNotSentForADeniedRelease(t *testing.T) {
+	user := withDeniedPatch(t)
+	user.s.fails["try Deployment"] = fixture.DeniedByAdmissionPolicy()
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.MinReadySeconds = 5 })
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "patch Deployment", "try Deployment")
+}

@@ -37,8 +37,10 @@ func (s *Set) options(ctx context.Context, c *child, why purpose) ssa.Options {
 		return ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: c.plan.preserve, DryRun: true}
 	case applySpec:
 		options = ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), Preserve: c.plan.preserve}
-		if c.result.Bridged {
-			options.Key = "" // do not memoize a result that is valid only during the rollout
+		// A plan during a pause ignores a withheld patch of claims, so its conflicts can end with the pause.
+		conflictsDuringPause := s.app.Spec.Paused && len(c.plan.Conflicts) > 0
+		if c.result.Bridged || conflictsDuringPause {
+			options.Key = "" // do not memoize a result that can change while the spec and the child stay the same
 		}
 	case pinAutoscaler:
 		options.OnConflict = ssa.Abort
