@@ -4,11 +4,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -52,5 +55,29 @@ func TestDeletionWithLargeSpecDoesNotWaitForOtherApplications(t *testing.T) {
 	}
 	if !slices.Equal(events.Events, []string{"Warning ChildrenLost"}) || !s.received("patch Deployment") || !s.received("patch Application") {
 		t.Errorf("requests %v, Events %v", s.requests, events.Notes)
+	}
+}
+
+func TestFailedReadOfAnOversizedApplicationDoesNotReuseAnEarlierTimer(t *testing.T) {
+	for name, elapsed := range map[string]time.Duration{"the timer is far off": 0, "the timer has expired": time.Hour} {
+		t.Run(name, func(t *testing.T) {
+			user := userAtRest(t)
+			user.spec().Image = "web:2"
+			user.s.fails["apply Deployment"] = fixture.OverQuota()
+			for range 8 {
+				user.wait(user.r.Pacer.Max)
+				user.reconcile()
+			}
+
+			user.wait(elapsed)
+			user.r.APIReader = user.r.Children.APIReader
+			user.s.cached["Application"] = oversized.Stub(user.s.cached["Application"])
+			user.s.fails["stored Application"] = fixture.DeniedByRBAC()
+			_, err := reconcileOnce(t, user.r)
+			delay := user.r.RateLimiter().When(ctrl.Request{NamespacedName: fixture.WebKey})
+			if err == nil || delay != user.r.Pacer.Min {
+				t.Errorf("retry in %s after the error %v, want %s", delay, err, user.r.Pacer.Min)
+			}
+		})
 	}
 }

@@ -99,6 +99,13 @@ func (m *memories) find(key client.ObjectKey) *memory {
 	return m.of[key]
 }
 
+// readFailed drops the time that the previous reconcile has scheduled, which is either past or too far off for the retry.
+func (m *memories) readFailed(key client.ObjectKey) {
+	if mem := m.find(key); mem != nil {
+		mem.next.Store(nil)
+	}
+}
+
 func (m *memories) forget(key client.ObjectKey) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

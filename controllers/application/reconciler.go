@@ -68,6 +68,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 	if err != nil {
+		r.memories.readFailed(req.NamespacedName)
 		return ctrl.Result{}, fmt.Errorf("reading the Application: %w", err)
 	}
 
