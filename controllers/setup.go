@@ -143,6 +143,9 @@ func WarningHandler() rest.WarningHandlerWithContext { return apiwarning.Handler
 // SetupWithManager registers the reconciler with mgr, whose cache must have been built with CacheByObject. Its client should be built
 // with ClientOptions; otherwise a stale read can cause a redundant request.
 //
+// Set SyncPeriod in the cache's options to about five minutes. If a child is created and deleted while its watch is down, only the
+// next resync of its Application restores it, and the default period is ten hours. The entries of CacheByObject can keep a long period.
+//
 // The controller does not cache Applications as the API's Go type, because one that does not decode would stop all others. If
 // the manager's scheme has that type, it caches unstructured objects, which a transform for Applications must accept. Otherwise
 // it registers a private type, which needs less memory and CPU time.

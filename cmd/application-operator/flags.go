@@ -40,6 +40,7 @@ type options struct {
 	leaseDuration  time.Duration
 	renewDeadline  time.Duration
 	retryPeriod    time.Duration
+	resyncPeriod   time.Duration // no flag sets it
 	apiQPS         float64
 	apiBurst       int
 	http2          bool
@@ -90,7 +91,7 @@ func (o *options) register(flags *flag.FlagSet) {
 
 // parseFlags parses and validates the command line. For --help, it writes the usage to output and returns flag.ErrHelp.
 func parseFlags(args []string, output io.Writer) (*options, error) {
-	o, raw := &options{}, &rawFlags{}
+	o, raw := &options{resyncPeriod: applicationResync}, &rawFlags{}
 	flags := flag.NewFlagSet("application-operator", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	ctrlconfig.RegisterFlags(flags)

@@ -19,6 +19,7 @@ import (
 
 func TestFlagsAreParsedIntoOptions(t *testing.T) {
 	defaults := options{
+		resyncPeriod:   5 * time.Minute,
 		metricsAddress: ":8443", metricsSecure: true, webhookAddress: "0", probeAddress: ":8081", pprofAddress: "0", apiQPS: 0, apiBurst: 100,
 		leaseDuration: 15 * time.Second, renewDeadline: 10 * time.Second, retryPeriod: 450 * time.Millisecond,
 		controller: controllers.Options{

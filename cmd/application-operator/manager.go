@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/go-logr/logr"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,6 +25,14 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/controllers"
+)
+
+const (
+	// applicationResync bounds the delay after a lost event. An object that is created and deleted while its watch is down
+	// causes no event, not even at the next list.
+	applicationResync = 5 * time.Minute
+	// childResync is the default of controller-runtime. The resync of an Application already covers its children.
+	childResync = 10 * time.Hour
 )
 
 // restConfig returns the client configuration from a kubeconfig, or the in-cluster configuration.
@@ -99,6 +108,7 @@ func newManager(config *rest.Config, logger logr.Logger, o *options) (ctrl.Manag
 		Logger: logger,
 		Cache: cache.Options{
 			ByObject:          cacheByObject(o),
+			SyncPeriod:        &o.resyncPeriod, // an entry for Applications in ByObject would fail without their CRD
 			DefaultTransform:  controllers.StubOversized,
 			NewInformer:       controllers.NewInformer,
 			DefaultNamespaces: controllers.NamespaceCaches(o.controller.Namespaces),
@@ -143,6 +153,10 @@ func newWebhookServer(o *options) webhook.Server {
 // cacheByObject limits the caches to the objects that this operator handles.
 func cacheByObject(o *options) map[client.Object]cache.ByObject {
 	byObject := controllers.CacheByObject()
+	for kind, child := range byObject {
+		child.SyncPeriod = new(childResync)
+		byObject[kind] = child
+	}
 	if selector := o.selector; selector != nil {
 		applications := &metav1.PartialObjectMetadata{} // the key stands for its kind, in every Go type
 		applications.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
