@@ -209,7 +209,8 @@ var _ = Describe("A rollout", suite.Core, func() {
 			"image: 'registry.example/web:1', replicas: 2",
 			"image: 'registry.example/web:2', replicas: 4",
 			"image: 'registry.example/web:3', replicas: 1",
-			"image: 'registry.example/web:1', replicas: 3",
+			// A new image, because the Deployment itself reports pods too early if a ReplicaSet shrinks and grows again.
+			"image: 'registry.example/web:4', replicas: 3",
 		}
 		for _, spec := range specs {
 			s.apply(ctx, "web", spec)

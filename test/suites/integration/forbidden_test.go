@@ -3,6 +3,7 @@ package integration
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
 )
 
@@ -157,6 +159,16 @@ var _ = Describe("An operator that lacks a permission", func() {
 		Expect(appliesTo("deployments", mark)).To(Equal(1))
 		Eventually(env.OperatorLog).Should(ContainSubstring(`cannot watch resource \"services\"`))
 		expectRecovery(ctx, grant)
+
+		By("waiting for the watches of both own and foreign Services, so that the next spec loses no event")
+		Eventually(func() (selectors []string, err error) {
+			watches, err := env.Audit().Since(mark, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("watch"),
+				cluster.OnResource("services"), cluster.WithCode(http.StatusOK))
+			for _, watch := range watches {
+				selectors = append(selectors, watch.Query().Get("labelSelector"))
+			}
+			return selectors, err
+		}).Should(ContainElements("owner=application-operator", "owner!=application-operator"))
 
 		By("changing the Service, which the operator now watches again")
 		edit(ctx, "somebody", serviceStub(), "{spec: {ports: [{port: 9090, targetPort: 9999}]}}")
