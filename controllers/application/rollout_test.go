@@ -129,3 +129,17 @@ func TestHeldBackServiceDoesNotFollowItsPods(t *testing.T) {
 		})
 	}
 }
+
+func TestHeldBackServiceLeavesAMaintenancePageOnlyOnceAPodIsReady(t *testing.T) {
+	c := newTrafficCluster(t, firstRelease, "service: {spec: {selector: {app: maintenance}}}")
+	c.available = nil
+	annotateService(c)
+	c.apply(firstRelease, secondRelease)
+	if got := answering(c.service(), c.available); !got.Has("maintenance") {
+		t.Errorf("without a ready pod, the Service reaches %v", got)
+	}
+	c.finishRollout()
+	if got := answering(c.service(), c.available); !got.Has("app") {
+		t.Errorf("after the rollout, the Service reaches %v", got)
+	}
+}

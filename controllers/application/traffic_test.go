@@ -43,9 +43,9 @@ var exceptions = []exception{
 		covers: func(s trafficStory) bool { return s.has("proxy moved", "old port stays declared") },
 	},
 	{
-		name: "The operator restarts while a later spec cannot be applied", permits: leftBehind,
+		name: "The operator restarts while the Deployment cannot be updated either", permits: leftBehind,
 		covers: func(s trafficStory) bool {
-			if s.has("rejected spec") {
+			if s.has("rejected spec", "hotfixes of both children") {
 				return s.has(operatorIsDown)
 			}
 			return s.has("unbuildable spec", "rejected third port") && !s.has(operatorRuns)

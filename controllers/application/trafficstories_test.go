@@ -82,6 +82,10 @@ func secondEvents(change portChange) []secondEvent {
 			pod.Spec.Containers[0].Ports[0].ContainerPort = 90
 			pod.Spec.Containers[0].Args = []string{"90"}
 		})},
+		{"hotfixes of both children", func(c *trafficCluster) {
+			annotateService(c)
+			scaleDeployment(c)
+		}},
 		{"rollout restart", restartPods},
 		{"rollout undo", undoRollout},
 		{"reverted spec", func(c *trafficCluster) { c.apply(firstRelease, change.before) }},

@@ -126,6 +126,9 @@ func (s *Set) fallback(c *child, deployment *appsv1.Deployment) (*ownership.Inte
 	if released == nil || !isControlled || s.app.Spec.Paused || !isHeldBack(c.result) {
 		return nil, nil
 	}
+	if deployment.Status.ReadyReplicas == 0 {
+		return nil, nil // there is no pod to follow, and the Service may still reach those of another workload
+	}
 	return reach.Retarget(s.Applier.Types, released, c.live, deployment)
 }
 
