@@ -50,6 +50,9 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	if i := slices.IndexFunc(watched, func(pod *corev1.Pod) bool { return !t.histories[pod.UID].isReady }); i >= 0 {
 		return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", watched[i].Name) + counts(o.deployment), isAboutPods: true}
 	}
+	if loss := t.describeLostPods(o, pods); loss != "" {
+		return Verdict{Message: loss} // a drain or a quota is no reason to roll the release back
+	}
 	since, _ := t.allUpSince(watched, o.now)
 	p := t.period(watched)
 	v = success(o)
@@ -58,6 +61,21 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 		return v
 	}
 	return t.duringPeriod(v, o, pods, p, since)
+}
+
+// describeLostPods returns a message if fewer than half of the rollout's pods remain or have been replaced, and otherwise "".
+func (t *Tracker) describeLostPods(o observation, pods []*corev1.Pod) string {
+	expected := min(t.watched.Len(), int(ptr.Deref(o.deployment.Spec.Replicas, 1)))
+	ready := 0
+	for _, pod := range pods {
+		if t.histories[pod.UID].isReady {
+			ready++
+		}
+	}
+	if 2*ready >= expected {
+		return ""
+	}
+	return fmt.Sprintf("waiting until the missing pods are replaced: only %d of %d are left", ready, expected)
 }
 
 // duringPeriod returns the verdict on pods that have been up since a time, but not yet for their period. The timeout cuts the

@@ -94,6 +94,21 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			s.Pods = append(s.Pods, healthy)
 		}
 	}
+	// readyPods gives a Deployment with a count of replicas as many pods as there are names.
+	readyPods := func(replicas int32, names ...types.UID) []edit {
+		return []edit{ready(0), func(s *state.State) {
+			pod, count := s.Pods[0], int32(len(names))
+			s.Pods = nil
+			for _, name := range names {
+				pod.UID = name
+				s.Pods = append(s.Pods, pod)
+			}
+			s.Deployment.Spec.Replicas = &replicas
+			s.Deployment.Status.Replicas, s.Deployment.Status.UpdatedReplicas, s.Deployment.Status.AvailableReplicas = count, count, count
+			s.ReplicaSets[1].Status = appsv1.ReplicaSetStatus{Replicas: count, AvailableReplicas: count}
+		}}
+	}
+	fourPods := read{0, readyPods(4, "a", "b", "c", "d"), Pending, ""}
 	// evictions makes the pod the replacement of as many evicted ones.
 	evictions := func(count int) edit {
 		return func(s *state.State) {
@@ -322,6 +337,17 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		"nodes that shut down, and a timeout":        {change: timeout(70), reads: passesDespite(shutDown)},
 		"nodes that reboot, and a timeout":           {change: timeout(70), reads: passesDespite(lostInReboot)},
 
+		"three of four pods vanish": {
+			change: timeout(70), refusal: "not the cause",
+			reads: []read{fourPods, {60, readyPods(4, "a"), Pending, "only 1 of 4"}, {70, readyPods(4, "a"), Pending, "only 1 of 4"}},
+		},
+		"three of four pods are drained and replaced": {reads: []read{
+			fourPods, {30, readyPods(4, "a"), Pending, ""}, {60, readyPods(4, "a", "e", "f", "g"), Succeeded, ""},
+		}},
+		"two of four pods vanish":          {reads: []read{fourPods, {60, readyPods(4, "a", "b"), Succeeded, ""}}},
+		"four pods are scaled down to one": {reads: []read{fourPods, {60, readyPods(1, "a"), Succeeded, ""}}},
+		"four pods are scaled up to ten":   {reads: []read{fourPods, {60, readyPods(10, "a", "b", "c", "d"), Succeeded, ""}}},
+
 		"a slow liveness probe": {reads: []read{
 			{0, []edit{ready(0), liveness(60)}, Pending, "ready for 2m30s, because the liveness probe of container side"},
 			{149, []edit{ready(0), liveness(60)}, Pending, ""}, {150, []edit{ready(0), liveness(60)}, Succeeded, ""},
@@ -349,6 +375,10 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 				{0, []edit{ready(-60), oldImage}, Pending, "contains the file"}, {5, []edit{ready(-60)}, Pending, "contains the file"},
 				{10, []edit{ready(-60), newEnv}, Succeeded, ""},
 			},
+		},
+		"a base file, to which an overlay adds fields": {
+			change: func(t *Tracker) { t.AwaitSync, t.Manifest = true, withSpec(map[string]any{"image": "a:2"}) },
+			reads:  []read{{0, []edit{ready(-60), newEnv}, Succeeded, ""}},
 		},
 		"a file that swaps two arguments": {
 			change: func(t *Tracker) {
