@@ -101,6 +101,7 @@ func Rows(all []conflicts.Conflict, now time.Time, from Column) [][]table.Cell {
 		for _, owner := range c.Owners {
 			row := table.Row(c.Namespace, c.Application, c.Reference(), c.Field, desired, live, Owner(owner), age(owner, now))
 			row[3].Tail = true
+			row[4].ComparedWithNext = true
 			row[4].Colour, row[5].Colour = cli.Green, cli.Red
 			rows = append(rows, row[from:])
 		}

@@ -2,6 +2,7 @@ package conflictview
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 	"time"
 
@@ -19,6 +20,9 @@ func Values(c *conflicts.Conflict) (desired, live string) {
 		return "<unknown>", "<unknown>"
 	}
 	desired, live = formatDesired(c), formatValue(c.Live)
+	if desired == live && !reflect.DeepEqual(c.Desired, c.Live) { // 80 and "80" differ only in JSON
+		desired, live = words.Value(c.Desired, desired), words.Value(c.Live, live)
+	}
 	a, b := []rune(desired), []rune(live)
 	same := 0
 	for same < len(a) && same < len(b) && a[same] == b[same] {

@@ -3,8 +3,11 @@ package conflictview
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
 func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
@@ -20,6 +23,39 @@ func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
 	for _, shown := range []string{desired, live} {
 		if n := len([]rune(shown)); n > maxValue {
 			t.Errorf("the value is too long, %d characters: %s", n, shown)
+		}
+	}
+}
+
+func TestTableShowsTheDifferenceOfTwoValuesAtEachWidth(t *testing.T) {
+	const image = "nginxinc/nginx-unprivileged:"
+	long := strings.Repeat("x", 60)
+	for name, c := range map[string]struct {
+		conflict     conflicts.Conflict
+		wanted, live string
+	}{
+		"a tag":             {conflicts.Conflict{Desired: image + "1.29", Live: image + "1.30"}, "1.29", "1.30"},
+		"a common suffix":   {conflicts.Conflict{Desired: image + "1.29-alpine3.22-slim", Live: image + "1.30-alpine3.22-slim"}, "1.29", "1.30"},
+		"a longer tag":      {conflicts.Conflict{Desired: image + "1.29", Live: image + "1.29.1"}, "29", "29.1"},
+		"a registry":        {conflicts.Conflict{Desired: "eu.example/" + image, Live: "us.example/" + image}, "eu.", "us."},
+		"very long values":  {conflicts.Conflict{Desired: long + "ä" + long, Live: long + "ö" + long}, "ä", "ö"},
+		"one more letter":   {conflicts.Conflict{Desired: long, Live: long + "x"}, "x", "x"},
+		"a number and text": {conflicts.Conflict{Desired: int64(80), Live: "80"}, "80", `"80"`},
+	} {
+		c.conflict.Kind = "Deployment"
+		c.conflict.Field = `.spec.template.spec.containers[name="app"].image`
+		c.conflict.Owners = []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update"}}
+		for width := 60; width <= 200; width++ {
+			var out strings.Builder
+			rows := Rows([]conflicts.Conflict{c.conflict}, time.Time{}, FromObject)
+			if err := table.Write(&out, cli.Terminal{Width: width}, rows[1]); err != nil {
+				t.Fatal(err)
+			}
+			cells := strings.Fields(out.String())
+			if wanted, live := cells[2], cells[3]; wanted == live || !strings.Contains(wanted, c.wanted) || !strings.Contains(live, c.live) {
+				t.Errorf("%s, at %d columns: %s", name, width, out.String())
+				break
+			}
 		}
 	}
 }

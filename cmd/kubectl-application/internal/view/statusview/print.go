@@ -125,7 +125,8 @@ func HistoryRows(history []v1alpha1.Revision, now time.Time) [][]table.Cell {
 	rows := [][]table.Cell{table.Row("REVISION", "ROLLED OUT", "GENERATION", "IMAGE")}
 	for _, entry := range history {
 		number, generation := strconv.FormatInt(entry.Number, 10), strconv.FormatInt(entry.Generation, 10)
-		rows = append(rows, table.Row(number, table.Age(now, entry.Time.Time)+" ago", generation, entry.Image))
+		row := table.Row(number, table.Age(now, entry.Time.Time)+" ago", generation)
+		rows = append(rows, append(row, table.Cell{Text: entry.Image, Tail: true})) // the images differ in their tags
 	}
 	return rows
 }

@@ -4,6 +4,7 @@ package table
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -29,6 +30,8 @@ type Cell struct {
 	Colour int
 	// Tail keeps the end of a text that must be cut, instead of its beginning. That suits field paths.
 	Tail bool
+	// ComparedWithNext keeps the first difference between this text and that of the next cell visible in both.
+	ComparedWithNext bool
 }
 
 // Colour returns the colour of a severity.
@@ -57,6 +60,7 @@ func Write(out io.Writer, terminal cli.Terminal, rows ...[]Cell) error {
 	}
 	fit(widths, rows[len(rows)-1], terminal.Width)
 	for _, row := range rows {
+		row = withVisibleDifference(row, widths)
 		var b strings.Builder
 		space := 0
 		for i, cell := range row {
@@ -99,6 +103,34 @@ func fit(widths []int, sample []Cell, width int) {
 			total--
 		}
 	}
+}
+
+func withVisibleDifference(row []Cell, widths []int) []Cell {
+	i := slices.IndexFunc(row, func(c Cell) bool { return c.ComparedWithNext })
+	if i < 0 {
+		return row
+	}
+	row = slices.Clone(row)
+	a, b := &row[i], &row[i+1]
+	if a.cut(widths[i]) != a.Text || b.cut(widths[i+1]) != b.Text {
+		a.Text, b.Text = skipCommonStart(a.Text, b.Text, max(min(widths[i], widths[i+1]), minWidth))
+	}
+	return row
+}
+
+// skipCommonStart replaces as much of the common start of two texts with an ellipsis as it takes to show their difference.
+func skipCommonStart(first, second string, width int) (string, string) {
+	a, b := []rune(first), []rune(second)
+	same := 0
+	for same < min(len(a), len(b)) && a[same] == b[same] {
+		same++
+	}
+	excess := max(len(a), len(b)) - (width - 1)
+	skipped := min(same-width/3, excess)
+	if skipped <= 1 {
+		return first, second
+	}
+	return "…" + string(a[skipped:]), "…" + string(b[skipped:])
 }
 
 func (c Cell) cut(width int) string {
