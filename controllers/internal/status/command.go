@@ -11,10 +11,12 @@ import (
 const (
 	orRun        = "; or run "
 	toResolveRun = ". To keep or take the fields, run "
+	toReplaceRun = ". To replace the hotfix, run "
 )
 
 var introducedCommand = regexp.MustCompile(
-	"(?:" + orRun + "|" + regexp.QuoteMeta(toResolveRun) + ")(kubectl application resolve [-.a-z0-9]+ --namespace=[-a-z0-9]+)")
+	"(?:; to replace (?:it|them), run |" + orRun + "|" + regexp.QuoteMeta(toResolveRun) + "|" + regexp.QuoteMeta(toReplaceRun) + ")" +
+		"(kubectl application resolve [-.a-z0-9]+ --namespace=[-a-z0-9]+)")
 
 func resolveCommand(app *v1alpha1.Application) string {
 	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
@@ -28,7 +30,12 @@ func withCommandLast(message string) string {
 	}
 	last := matches[len(matches)-1]
 	phrase, command := last[0], last[1]
-	if !strings.HasSuffix(message, phrase) {
+	switch {
+	case strings.HasSuffix(message, phrase):
+		// The command is last already.
+	case strings.Contains(strings.TrimSuffix(phrase, command), "replace"):
+		phrase = toReplaceRun + command
+	default:
 		phrase = toResolveRun + command
 	}
 	return introducedCommand.ReplaceAllLiteralString(message, "") + phrase

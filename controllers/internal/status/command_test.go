@@ -11,6 +11,10 @@ func TestResolveCommandEndsTheMessage(t *testing.T) {
 			"Edit it; or run " + command + ". Pods fail",
 			"Edit it. Pods fail. To keep or take the fields, run " + command,
 		},
+		"a sentence after the choice between keeping and replacing": {
+			"To keep it, copy it; to replace it, run " + command + ". Pods fail",
+			"To keep it, copy it. Pods fail. To replace the hotfix, run " + command,
+		},
 		"a command for each of two children": {
 			"Edit one. To keep or take the fields, run " + command + ". Edit the other; or run " + command,
 			"Edit one. Edit the other; or run " + command,

@@ -2,6 +2,7 @@ package status
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -75,9 +76,15 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 		}
 	}
 	steps, portEdits = firstOf(slices.Compact(steps), maxNamedConflicts), firstOf(slices.Compact(portEdits), maxNamedConflicts)
-	edit := hotfixEdit(app, result, steps, portEdits, needsEqualValues)
+	list := listConflictsWith(result.Intent, conflicts)
+	var details string
+	if len(steps) == 0 && len(portEdits) == 0 && !advisesOnlyPolicy(app, result) {
+		details = keepOrReplace(app, result, list)
+	} else {
+		edit := hotfixEdit(app, result, steps, portEdits, needsEqualValues)
+		details = list + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
+	}
 
-	details := listConflictsWith(result.Intent, conflicts) + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
 	message := conflictEffect(result) + ": " + details
 	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
 	if !namesOneField || len(message) <= shortMessage {
@@ -85,6 +92,41 @@ func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *
 	}
 	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
 	return fmt.Sprintf("%s's value stays; %s: %s", result.Describe(), blockedChanges(result), details)
+}
+
+// operationOfOwner is Update for every one-time manager, and status.conflicts has it too.
+var operationOfOwner = regexp.MustCompile(`" \(Update[a-z, ]*\)`)
+
+// keepOrReplace adds both choices to the list of a hotfix's conflicts. The operator cannot know whether the spec has the bad
+// release or its correction, which a copy of the live value would discard.
+func keepOrReplace(app *v1alpha1.Application, result *outcome.Result, list string) string {
+	_, pronoun := liveValueWords(result)
+	policy := " with hotfixPolicy: Absorb"
+	if app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+		policy = ""
+	}
+	place := "Application " + app.Name + policy
+	if isSyncedFromGit(app) {
+		place = "Git" + policy + ", not the Application"
+	}
+
+	// These forms of the advice need the room.
+	if policy == "" || len(result.Conflicts) > 1 {
+		list = operationOfOwner.ReplaceAllLiteralString(list, `"`)
+	}
+	return fmt.Sprintf("%s. To keep %[2]s, copy %[2]s to %[3]s; to replace %[2]s, run %[4]s", list, pronoun, place, resolveCommand(app))
+}
+
+func liveValueWords(result *outcome.Result) (noun, pronoun string) {
+	if len(ownership.GroupByField(result.Conflicts)) > 1 {
+		return "the live values", "them"
+	}
+	return "the live value", "it"
+}
+
+// advisesOnlyPolicy reports whether the advice is to add hotfixPolicy Absorb to the Application, and nothing else.
+func advisesOnlyPolicy(app *v1alpha1.Application, result *outcome.Result) bool {
+	return app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb && !isSyncedFromGit(app) && isPolicyEnough(app, result)
 }
 
 // conflictEffect begins the message on a conflict. The message is also an Event on the child, where the author of a hotfix reads it.
@@ -126,20 +168,9 @@ func partToRemove(intent *ownership.Intent, conflict ownership.Conflict) fieldpa
 // hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied,
 // and portEdits give ports of the spec their live numbers.
 func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps, portEdits []string, needsEqualValues bool) string {
-	onlyCopies := len(steps) == 0 && len(portEdits) == 0
-	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
-	isInGit := isSyncedFromGit(app)
 	editApplication := "edit Application " + app.Name + ": "
-	value, pronoun := "the live value", "it"
-	if len(ownership.GroupByField(result.Conflicts)) > 1 {
-		value, pronoun = "the live values", "them"
-	}
-	switch {
-	case isInGit && onlyCopies && needsPolicy:
-		return commitToGit(value + " and hotfixPolicy: Absorb")
-	case isInGit && onlyCopies:
-		return commitToGit(value)
-	case !isInGit && needsPolicy && isPolicyEnough(app, result):
+	value, pronoun := liveValueWords(result)
+	if advisesOnlyPolicy(app, result) {
 		return editApplication + setAbsorb + ", which replaces " + value + " unless you copy " + pronoun + " first"
 	}
 
@@ -147,10 +178,10 @@ func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps, portEd
 	if needsEqualValues {
 		edits = append(edits, "copy "+value)
 	}
-	if needsPolicy {
+	if app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb {
 		edits = append(edits, setAbsorb)
 	}
-	if isInGit {
+	if isSyncedFromGit(app) {
 		return sentences(strings.Join(slices.Concat(steps, edits), ", and "), commitToGit("the spec"))
 	}
 	if len(steps) == 0 {

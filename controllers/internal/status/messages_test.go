@@ -104,9 +104,11 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 
 func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 	const (
-		sameValue = "Edit Application web: copy the live value"
-		plugin    = "; or run kubectl application resolve web --namespace=shop"
-		toGit     = " to Git, and do not edit the Application"
+		toSpec     = "To keep it, copy it to Application web"
+		toGit      = "To keep it, copy it to Git"
+		withPolicy = " with hotfixPolicy: Absorb"
+		orReplace  = "; to replace it,"
+		plugin     = " run kubectl application resolve web --namespace=shop"
 	)
 	variable := ownership.Conflict{
 		Field: `.spec.template.spec.containers[name="app"].env[name="LOG_LEVEL"].value`, Manager: "kubectl-edit", Operation: byUpdate,
@@ -120,30 +122,30 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		label, annotation string
 		want              string
 	}{
-		{name: "a count", conflict: replicasConflict, want: sameValue + ", and set spec.hotfixPolicy to Absorb"},
-		{name: "a variable", conflict: variable, want: sameValue + ", and set spec.hotfixPolicy to Absorb"},
-		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: sameValue},
+		{name: "a count", conflict: replicasConflict, want: toSpec + withPolicy + orReplace},
+		{name: "a variable", conflict: variable, want: toSpec + withPolicy + orReplace},
+		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: toSpec + orReplace},
 		{
 			name: "a shared field", conflict: replicasConflict, isShared: true,
-			want: "Edit Application web: set spec.hotfixPolicy to Absorb, which replaces the live value unless you copy it first",
+			want: "Edit Application web: set spec.hotfixPolicy to Absorb, which replaces the live value unless you copy it first; or",
 		},
 		{
 			name: "a field that k9s shares", conflict: ownership.Conflict{Field: ".spec.replicas", Manager: "k9s", Operation: byUpdate},
-			isShared: true, want: sameValue + ", and set spec.hotfixPolicy to Absorb",
+			isShared: true, want: toSpec + withPolicy + orReplace,
 		},
 		{
 			name: "Argo CD", annotation: "argocd.argoproj.io/tracking-id", policy: v1alpha1.HotfixAbsorb, conflict: variable,
-			want: "Commit the live value" + toGit,
+			want: toGit + ", not the Application" + orReplace,
 		},
 		{
 			name: "a Kustomization of Flux", label: "kustomize.toolkit.fluxcd.io/name", conflict: variable,
-			want: "Commit the live value and hotfixPolicy: Absorb" + toGit,
+			want: toGit + withPolicy + ", not the Application" + orReplace,
 		},
 		{
 			name: "a HelmRelease of Flux, which has reset the spec", label: "helm.toolkit.fluxcd.io/name", conflict: replicasConflict,
-			isShared: true, want: "Commit the live value and hotfixPolicy: Absorb" + toGit,
+			isShared: true, want: toGit + withPolicy + ", not the Application" + orReplace,
 		},
-		{name: "Helm alone", annotation: "meta.helm.sh/release-name", policy: v1alpha1.HotfixAbsorb, conflict: variable, want: sameValue},
+		{name: "Helm alone", annotation: "meta.helm.sh/release-name", policy: v1alpha1.HotfixAbsorb, conflict: variable, want: toSpec + orReplace},
 	} {
 		app := fixture.App()
 		app.Spec.HotfixPolicy = c.policy
@@ -159,7 +161,7 @@ func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
 		}
 		got := conflictMessage(app, desired.SourcesOf(app), child)
 		start := "The live value of Deployment web stays, but releases are blocked: " + c.conflict.Field + " is owned by "
-		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, "). "+c.want+plugin) || len(got) > 320 {
+		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, ". "+c.want+plugin) || len(got) > 320 {
 			t.Errorf("%s: got %d characters: %s", c.name, len(got), got)
 		}
 		app.Name, app.Namespace = "checkout-api", "production"
@@ -179,7 +181,7 @@ func TestHotfixMessageNamesTheStepThatFitsTheConflicts(t *testing.T) {
 	app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
 	for want, conflicts := range map[string][]ownership.Conflict{
 		"The live values of Deployment web stay": {edited(".image", ""), edited(`.env[name="A"].value`, "")},
-		"copy the live values, and":              {edited(".image", ""), edited(`.env[name="A"].value`, "")},
+		"to replace them, run":                   {edited(".image", ""), edited(`.env[name="A"].value`, "")},
 		"Change one of the two fields":           {edited(`.env[name="A"].valueFrom`, main+`.env[name="A"].value`)},
 		"Edit Application web: set spec.port to the number of the live port, and set": {
 			edited(`.ports[containerPort=9090,protocol="TCP"].name`, main+`.ports[containerPort=8080,protocol="TCP"]`),

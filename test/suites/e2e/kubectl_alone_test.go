@@ -289,7 +289,7 @@ func (u *kubectlUser) awaitConflicts(ctx context.Context, count int) []string {
 	Eventually(u.application).WithContext(ctx).WithArguments(u.app).Should(HaveField("Status.Conflicts", HaveLen(count)), u.app)
 	app := u.application(ctx, u.app)
 	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
-	Expect(strings.Contains(app.Status.Message, "spec.hotfixPolicy to Absorb")).To(Equal(needsPolicy), app.Status.Message)
+	Expect(strings.Contains(app.Status.Message, "Absorb")).To(Equal(needsPolicy), app.Status.Message)
 	if count == 1 && app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
 		Expect(len(app.Status.Message)).To(BeNumerically("<=", 320), app.Status.Message)
 	}

@@ -13,7 +13,7 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 		givenSynced(ctx, "{image: a:1, replicas: 2}")
 		scale(ctx, "k9s", 5)
 		awaitConflicts(ctx)
-		_, command, _ := strings.Cut(theApplication(ctx).Status.Message, "; or run ")
+		_, command, _ := strings.Cut(theApplication(ctx).Status.Message, ", run ")
 		r := pasteWithInput(ctx, command, answers)
 		if answers == "" {
 			Expect(r.code).To(Equal(1))
@@ -36,7 +36,7 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 		for _, spec := range []string{"{image: a:2}", absorbing("image: a:2")} {
 			givenHandled(ctx, spec)
 			Expect(theContainer(ctx).Image).To(Equal("a:fix"))
-			Expect(syncedMessage(ctx)).To(ContainSubstring("Edit Application web: copy the live value"))
+			Expect(syncedMessage(ctx)).To(ContainSubstring("copy it to Application web"))
 		}
 		givenSynced(ctx, absorbing("image: a:fix"))
 		expectNextRelease(ctx, "")

@@ -16,8 +16,8 @@ var _ = Describe("The advice on a hotfix", func() {
 		awaitConflicts(ctx)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
-		Entry("is to commit if Argo CD has applied it", "argocd-controller", "Commit the live value to Git"),
-		Entry("is to edit the spec if Helm has applied it", "helm", "Edit Application web: copy the live value"),
+		Entry("is to commit if Argo CD has applied it", "argocd-controller", "copy it to Git, not the Application"),
+		Entry("is to edit the spec if Helm has applied it", "helm", "copy it to Application web"),
 	)
 
 	DescribeTable("names the whole part to remove, and the release then goes out:", func(ctx SpecContext, fields, hotfix, part, removal string) {
