@@ -80,6 +80,7 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 	if err != nil && !errors.As(err, &problems) {
 		return nil, none, err
 	}
+	suggestShortFields(problems)
 	if object == nil {
 		return config, none, problems.OrNil()
 	}
@@ -104,6 +105,22 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 		problems.Add(problem)
 	}
 	return child, object.Fields(), problems.OrNil()
+}
+
+// shortFieldFor maps paths that are common in the values of Helm charts, but that no Service has, to the spec's own fields.
+var shortFieldFor = map[string]string{
+	"spec.service.name":       "spec.serviceName",
+	"spec.service.type":       "spec.expose",
+	"spec.service.port":       "spec.servicePort",
+	"spec.service.targetPort": "spec.port",
+}
+
+func suggestShortFields(invalid *partial.InvalidError) {
+	for i, problem := range invalid.Problems {
+		if short, exists := shortFieldFor[problem.Path]; exists {
+			invalid.Problems[i].Message = "there is no such field; did you mean " + short + "?"
+		}
+	}
 }
 
 // ignoredDeploymentFields reports the deprecated field serviceAccount if it differs from serviceAccountName, which takes

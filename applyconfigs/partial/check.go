@@ -83,7 +83,7 @@ func (c *checker) fields(path fieldpath.Path, content map[string]any, t *smdsche
 		} else if element, ok := c.schema.Resolve(ref); !ok || element == (smdschema.Atom{}) {
 			hint := ""
 			if !c.problems.Full() {
-				hint = cmp.Or(c.suggest(name, t), " in Kubernetes "+version.DefaultKubeBinaryVersion+": if a later version added the field, update the operator")
+				hint = cmp.Or(c.suggest(path, name, t), " in Kubernetes "+version.DefaultKubeBinaryVersion+": if a later version added the field, update the operator")
 			}
 			c.report(at, "there is no such field%s", hint)
 			continue

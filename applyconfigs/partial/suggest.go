@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 )
 
@@ -12,31 +13,34 @@ import (
 const maxSuggested = 64
 
 // maxNesting is how many levels deep the search for a misplaced field goes.
-const maxNesting = 3
+const maxNesting = 4
 
 // suggest returns a "did you mean" hint for an unknown field of a type, or "" if it finds none. It looks for a field
-// with a similar spelling, then for the same name nested in this type, and then for the same name from the root of the
-// object.
-func (c *checker) suggest(name string, t *smdschema.Map) string {
+// with a similar spelling, then for the same name nested in this type, then for the same name from the root of the
+// object, and last for the same name in the items of nested lists. The type is that of the field at parent.
+func (c *checker) suggest(parent fieldpath.Path, name string, t *smdschema.Map) string {
 	if len(name) > maxSuggested {
 		return ""
 	}
 	if nearest, ok := Nearest(name, fieldNames(t)); ok {
 		return fmt.Sprintf("; did you mean %s?", nearest)
 	}
-	if path, ok := c.find(name, t); ok {
-		return fmt.Sprintf("; did you mean %s?", path)
+	if path, ok := c.find(name, t, false); ok {
+		return fmt.Sprintf("; did you mean %s.%s?", c.root+PathString(parent), path)
 	}
 	if top, _ := c.schema.Resolve(c.ref); top.Map != nil {
-		if path, ok := c.find(name, top.Map); ok {
+		if path, ok := c.find(name, top.Map, false); ok {
 			return fmt.Sprintf("; did you mean %s.%s?", c.root, path)
 		}
+	}
+	if path, ok := c.find(name, t, true); ok {
+		return fmt.Sprintf("; did you mean %s.%s?", c.root+PathString(parent), path)
 	}
 	return ""
 }
 
-// find returns the shortest path to a field of this name that is nested in the fields of a type. It does not search lists.
-func (c *checker) find(name string, t *smdschema.Map) (string, bool) {
+// find returns the shortest path to a field of this name that is nested in the fields of a type.
+func (c *checker) find(name string, t *smdschema.Map, searchesLists bool) (string, bool) {
 	type place struct {
 		path string
 		t    *smdschema.Map
@@ -50,11 +54,15 @@ func (c *checker) find(name string, t *smdschema.Map) (string, bool) {
 				if p.path == "" && field.Name == "status" {
 					continue // users do not set the status
 				}
-				atom, ok := c.schema.Resolve(field.Type)
-				if !ok || atom.Map == nil {
+				path := strings.TrimPrefix(p.path+"."+field.Name, ".")
+				atom, _ := c.schema.Resolve(field.Type)
+				if atom.List != nil && searchesLists {
+					atom, _ = c.schema.Resolve(atom.List.ElementType)
+					path += "[]"
+				}
+				if atom.Map == nil {
 					continue
 				}
-				path := strings.TrimPrefix(p.path+"."+field.Name, ".")
 				if _, found := atom.Map.FindField(name); found {
 					return path + "." + name, true
 				}

@@ -148,3 +148,14 @@ var _ = DescribeTable("render and the status both name the spec's field for", fu
 	Entry("a node selector", "nodeSelector: {pool: a b}", "spec.nodeSelector"),
 	Entry("no unusual but valid value", "podLabels: {example.com/a: ''}, podAnnotations: {Example.com/A: 1.2+a b}", ""),
 )
+
+var _ = DescribeTable("render and the status name the short field for a Helm chart's", func(ctx SpecContext, mistake, shortField string) {
+	spec := "{image: a:1, port: 8080, expose: ClusterIP, " + mistake + "}"
+	hint := ContainSubstring("did you mean " + shortField + "?")
+	Expect(pluginWithInput(ctx, manifest(spec), "render", "--filename=-").stderr).To(hint)
+	givenHandled(ctx, spec)
+	Expect(theApplication(ctx).Status.Message).To(hint)
+},
+	Entry("type of the Service", "service: {type: NodePort}", "spec.expose"),
+	Entry("port of the Service", "service: {port: 80}", "spec.servicePort"),
+)

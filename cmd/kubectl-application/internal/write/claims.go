@@ -64,7 +64,7 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 	case plan.IsEmpty():
 		err = c.sendAll(ctx, plan) // finishes an interrupted run
 		if result == nil {
-			w.Println("Nothing needs to be changed.")
+			w.Println(c.request.ExplainEmpty(plan))
 		}
 	case w.options.DryRun == cli.DryRunClient:
 		return result

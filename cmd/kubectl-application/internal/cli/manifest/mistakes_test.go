@@ -25,6 +25,8 @@ func withFields(fields string) string {
 func TestWrongValueIsExplainedWithTheFormToWrite(t *testing.T) {
 	for fields, want := range map[string]string{
 		"env: {A: secret}":                   `spec.env must be a list, not an object: write env: [{name: "...", value: "..."}]`,
+		"expose: true":                       `spec.expose must be one of "ClusterIP", "NodePort", "LoadBalancer", not a boolean`,
+		"conflictPolicy: [Yield]":            `spec.conflictPolicy must be one of "Abort", "Yield", not a list`,
 		"env: [A=secret]":                    `spec.env[0] must be an object, not a string: write {name: "...", value: "..."}`,
 		"env: [{name: A, value: true}]":      "spec.env[0].value must be a string, not a boolean: put the value in quotes",
 		"env: [{name: A, value: 1.5}]":       "spec.env[0].value must be a string, not a number: put the value in quotes",

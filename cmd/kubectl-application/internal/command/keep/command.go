@@ -78,5 +78,6 @@ func (o *options) run(ctx context.Context, name string) error {
 		return claims.KeepAll(ctx, c, s, selection, o.unset)
 	}
 	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
-	return write.New(o.factory, c, o.WriteOptions).Claims(claims.Request{Selection: selection, Changes: plan}, view).Run(ctx, name)
+	request := claims.Request{Selection: selection, Changes: plan, CopiesValues: !o.unset}
+	return write.New(o.factory, c, o.WriteOptions).Claims(request, view).Run(ctx, name)
 }

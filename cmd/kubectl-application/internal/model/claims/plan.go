@@ -2,6 +2,7 @@ package claims
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
@@ -16,6 +17,8 @@ type Request struct {
 	// Changes plans the changes of an Application, in the order in which they are sent. It is called again if an object
 	// changes before its patch arrives.
 	Changes func(context.Context, *kube.Client, *state.State) ([]*Change, error)
+	// CopiesValues is set if the user expects the live values of the selected fields to enter the spec.
+	CopiesValues bool
 }
 
 // Plan holds the changes of one Application, and the state on which they are based.
@@ -53,6 +56,21 @@ func (r Request) Plan(ctx context.Context, c *kube.Client, s *state.State) (*Pla
 		return nil, err
 	}
 	return &Plan{State: s, Changes: changes}, nil
+}
+
+// ExplainEmpty returns the sentence for a plan that has nothing to send.
+func (r Request) ExplainEmpty(p *Plan) string {
+	for _, child := range p.State.Children {
+		if !r.CopiesValues || !child.IsManaged() || len(r.Selection.Fields[child.Object]) == 0 {
+			continue
+		}
+		added := selectedOf(knownFields(child).Difference(child.Intent.Fields()), child, r.Selection)
+		if paths := leaves(added); len(paths) > 0 {
+			return fmt.Sprintf("%s of %s has no conflict, because the spec does not set it. It stays, but was not copied: add it to the spec yourself.",
+				paths[0], child.Reference())
+		}
+	}
+	return "Nothing needs to be changed."
 }
 
 // IsEmpty reports whether there is nothing to send.

@@ -85,6 +85,9 @@ func valueProblem(path string, schema *structuralschema.Structural, value any) s
 	case want == numberType && got == integerType:
 		return ""
 	}
+	if allowed := allowedValues(schema); allowed != "" {
+		return "one of " + allowed + ", not " + describe(got, want)
+	}
 	problem, label := typeNames[want]+", not "+describe(got, want), ""
 	if !strings.HasSuffix(path, "]") {
 		label = path[strings.LastIndex(path, ".")+1:] + ": "
@@ -98,6 +101,16 @@ func valueProblem(path string, schema *structuralschema.Structural, value any) s
 		return problem + ": write " + label + "{type: " + text + "}"
 	}
 	return problem + ": write " + label + form(schema)
+}
+
+// allowedValues returns the list of values from a rule such as self in ["A", "B"], or "".
+func allowedValues(schema *structuralschema.Structural) string {
+	for _, validation := range schema.XValidations {
+		if list, isList := strings.CutPrefix(validation.Rule, "self in ["); isList {
+			return strings.TrimSuffix(list, "]")
+		}
+	}
+	return ""
 }
 
 func typeOf(value any) string {

@@ -64,10 +64,12 @@ func WhyPending(child *children.Child, timedOut bool) error {
 	switch {
 	case app.Spec.Paused:
 		return fmt.Errorf("the operator does not adopt %s while the Application is paused", child.Reference())
-	case failed && timedOut, failed && synced.Reason == v1alpha1.ReasonFieldConflict, failed && synced.Reason == v1alpha1.ReasonInvalid:
+	case failed && synced.Reason == v1alpha1.ReasonFieldConflict, failed && synced.Reason == v1alpha1.ReasonInvalid:
 		return fmt.Errorf("the operator has not adopted %s: %s", child.Reference(), synced.Message)
+	case failed && timedOut:
+		return fmt.Errorf("--timeout has passed, and the operator has not adopted %s yet. Its last report: %s", child.Reference(), synced.Message)
 	case timedOut:
-		return fmt.Errorf("timed out waiting for the operator to adopt %s; check that it is running", child.Reference())
+		return fmt.Errorf("timed out waiting for the operator to adopt %s; check that it is running, or raise --timeout", child.Reference())
 	}
 	return nil
 }
