@@ -9,7 +9,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
@@ -58,6 +57,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 			"wait", "--for=condition=Ready", application)
 	case !r.InSync:
 		return do("see the pending changes, and whether the API server accepts them", "application", "diff", name)
+	case len(r.Pods) > 0 && r.Rollout == state.Paused && onlyOldPodsFail(s):
+		return nextForPause(s, do)
 	case len(r.Pods) > 0 && r.Pods[0].node != "" && podCause(r.Pods[0].Cause) == causeNodeNotReady:
 		return do("see why the node is not ready", "describe", "node/"+r.Pods[0].node)
 	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas && mayRollBack(s):
@@ -77,10 +78,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 			return do("see why the pod is not ready", "describe", "pod/"+pod)
 		}
 		return do("see why pods are missing", "describe", "replicasets", "--selector="+s.App.Status.Selector)
-	case r.Rollout == state.Paused && isPausedBySpec(s):
-		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
 	case r.Rollout == state.Paused:
-		return do("resume the paused rollout", "rollout", "resume", "deployment/"+name)
+		return nextForPause(s, do)
 	case state.HasRouteReason(r.Reachable):
 		return do("see whether the Gateway has accepted the route", "describe", "httproute/"+name)
 	case r.Reachable != nil && r.Reachable.Reason == v1alpha1.ReasonLoadBalancerPending:
@@ -97,6 +96,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("wait for the pods", "application", "wait", name)
 	case r.hasNoEndpoints(s):
 		return do("see why the Service has no ready endpoint", "describe", "service/"+s.App.ServiceName())
+	case isPausedByHand(s):
+		return do("resume the Deployment, because its pause would hold back the next release", "rollout", "resume", "deployment/"+name)
 	}
 	return nil
 }
@@ -118,14 +119,6 @@ func nextForRejection(s *state.State, do func(string, ...string) *Next) *Next {
 }
 
 func isOfService(c conflicts.Conflict) bool { return c.Object == appobject.Service }
-
-// isPausedBySpec reports whether the Application's spec pauses the Deployment, in which case the operator would undo a
-// resume.
-func isPausedBySpec(s *state.State) bool {
-	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
-		return child.Object == appobject.Deployment && child.Intent != nil && child.DesiredAt(fieldpath.MakePathOrDie("spec", "paused")) == true
-	})
-}
 
 // skippedChild returns the first desired child whose live object the operator may not write to, or nil.
 func skippedChild(s *state.State) *children.Child {

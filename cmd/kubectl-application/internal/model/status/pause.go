@@ -1,0 +1,48 @@
+package status
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+var pausedPath = fieldpath.MakePathOrDie("spec", "paused")
+
+func nextForPause(s *state.State, do func(why string, args ...string) *Next) *Next {
+	if isPausedBySpec(s) {
+		return do("remove the pause from spec.deployment, to resume the rollout", "edit", spec.Reference(s.App.Name))
+	}
+	return do("resume the paused rollout", "rollout", "resume", "deployment/"+s.App.Name)
+}
+
+// isPausedBySpec reports whether the Application's spec pauses the Deployment, in which case the operator would undo a
+// resume.
+func isPausedBySpec(s *state.State) bool {
+	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
+		return child.Object == appobject.Deployment && child.Intent != nil && child.DesiredAt(pausedPath) == true
+	})
+}
+
+// isPausedByHand reports whether a person has paused the Deployment, so that no tool will resume it.
+func isPausedByHand(s *state.State) bool {
+	if s.Deployment == nil || !s.Deployment.Spec.Paused || isPausedBySpec(s) {
+		return false
+	}
+	return slices.ContainsFunc(managedfields.Recorded(s.Deployment).Owners(pausedPath), managedfields.Entry.IsOneTime)
+}
+
+// onlyOldPodsFail reports whether no failing pod has the Deployment's template. Otherwise a pause may be holding back a bad release.
+func onlyOldPodsFail(s *state.State) bool {
+	current := revision.Current(s.Deployment, s.ReplicaSets)
+	if current == nil {
+		return len(s.ReplicaSets) > 0 // a paused Deployment creates no ReplicaSet for a new template
+	}
+	return current.Status.AvailableReplicas == current.Status.Replicas
+}
