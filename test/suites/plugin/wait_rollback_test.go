@@ -279,7 +279,7 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app="+unpullableImage)
 		awaitConflicts(ctx)
-		expectKept("not the cause")
+		expectKept("a conflict blocks its Deployment")
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 

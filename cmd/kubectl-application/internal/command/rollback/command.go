@@ -10,8 +10,10 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rollbackview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rolloutview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 
@@ -33,10 +35,12 @@ volumes, labels and annotations. Unlike "kubectl rollout undo", this causes no c
 
 The default is the newest revision that has rolled out and differs from the spec, or else, with a warning, one that is older than
 status.history. It is never one whose pods are failing or stopped serving early, or whose rollout stalled. Values that admission added and fields
-that only other managers own are skipped. The command shows status.history, previews the change, and asks for confirmation.
+that other managers have added are skipped. The command shows status.history, previews the change, and asks for confirmation.
 It exits with 1 if there is no such revision, if no spec can express it, or if a working port of the Service would lose its pods.
 Without --to-revision, it also does if the revision needs a ServiceAccount, ConfigMap, Secret, claim, PriorityClass or RuntimeClass
 that was deleted, or if the Deployment has zero replicas and the default would skip a release that status.history lacks.
+A replica count that was raised by hand enters the spec too. If a pause or another conflict keeps the pods from changing, the command
+changes only the spec, exits with 0, and prints the next step.
 The next apply of your file, client-side or server-side, undoes the rollback.
 
 For related tasks, use kubectl on the Deployment:
@@ -75,7 +79,7 @@ func (o *options) run(ctx context.Context, name string) error {
 		return err
 	}
 	view := rollbackview.Printer{Out: o.factory.Out, ErrOut: o.factory.ErrOut, Target: o.factory.Target(c.Namespace), Redact: o.redact}
-	p, err := rollback.NewPlan(ctx, c, s, o.toRevision, view.Target)
+	p, err := rollback.NewPlan(ctx, c, s, rollback.Options{Revision: o.toRevision, IsManual: true, Target: view.Target})
 	if hotfix, isHotfix := errors.AsType[*rollback.HotfixError](err); isHotfix {
 		hotfix.Redact = o.redact
 	}
@@ -92,6 +96,11 @@ func (o *options) run(ctx context.Context, name string) error {
 		view.Next(p, conflicts)
 		return nil
 	}
+
+	// The rollback deletes the failing pods, and with them the cause.
+	progress := rolloutview.Progress{Out: o.factory.Out, Namespace: s.App.Namespace, Name: s.App.Name}
+	progress.PodFailures(rollout.FailuresBeside(s, p.ReplicaSet))
+
 	writer, claimsDropped := write.New(o.factory, c, o.WriteOptions), false
 	job := &write.Job{Name: name, Send: func(ctx context.Context) (err error) {
 		claimsDropped, err = writer.Rollback(ctx, p)

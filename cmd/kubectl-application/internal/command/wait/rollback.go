@@ -74,7 +74,7 @@ func (w *waiter) planRollback(ctx context.Context, t *target, s *state.State) (*
 	defer cancel()
 	// The output ends up in the log of a pipeline, so it must not show the values of variables.
 	view := rollbackview.Printer{Out: w.factory.Out, ErrOut: w.factory.ErrOut, Target: w.factory.Target(t.Namespace), Redact: true}
-	p, err := rollback.NewPlan(ctx, t.client, s, 0, view.Target)
+	p, err := rollback.NewPlan(ctx, t.client, s, rollback.Options{Target: view.Target})
 	switch {
 	case err != nil:
 		return nil, nil, err

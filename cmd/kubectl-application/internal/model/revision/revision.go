@@ -25,6 +25,15 @@ func Number(replicaSet *appsv1.ReplicaSet) int64 {
 	return number
 }
 
+// FirstNumber returns the earliest revision that a ReplicaSet is known to have had.
+func FirstNumber(replicaSet *appsv1.ReplicaSet) int64 {
+	first, _, _ := strings.Cut(replicaSet.Annotations[historyAnnotation], ",")
+	if number, err := strconv.ParseInt(first, 10, 64); err == nil {
+		return number
+	}
+	return Number(replicaSet)
+}
+
 // Has reports whether a ReplicaSet has, or has had, a revision number.
 func Has(replicaSet *appsv1.ReplicaSet, number int64) bool {
 	return Number(replicaSet) == number || slices.Contains(strings.Split(replicaSet.Annotations[historyAnnotation], ","), strconv.FormatInt(number, 10))

@@ -24,6 +24,7 @@ type request struct {
 	child      *children.Child
 	readSchema schemaReader
 	target     shell.Target
+	isManual   bool
 }
 
 // candidate is a ReplicaSet under one of the revision numbers that it has had.
@@ -37,6 +38,9 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	app := r.state.App
 	if number == 0 {
 		p, err := r.planForDefault()
+		if err == nil && r.isManual && p.skipsDesired {
+			p, err = r.restoreOverHotfixes(candidate{p.ReplicaSet, p.number})
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +57,7 @@ func (r *request) planFor(number int64) (*Plan, error) {
 		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no revision %d. List the revisions:\n  %s",
 			app.Name, number, HistoryCommand(r.target, app.Name))
 	}
-	p, err := r.restore(c)
+	p, err := r.restoreOverHotfixes(c)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ func TestRollbackAtZeroReplicasSkipsNoRevisionThatMayHaveWorked(t *testing.T) {
 		refusal  string
 	}{
 		"a revision that ran under a canary tool": {images: []string{"a", "b", "c"}, refusal: "the previous release, revision 2, with image b"},
+		"a restart of the chosen release":         {images: []string{"a", "a", "c"}},
 		"no revision in between":                  {images: []string{"a", "c"}},
 		"a revision that failed in its own pods":  {replicas: 2, images: []string{"a", "b", "c"}},
 	} {
@@ -25,7 +26,7 @@ func TestRollbackAtZeroReplicasSkipsNoRevisionThatMayHaveWorked(t *testing.T) {
 			r.state.ReplicaSets = append(r.state.ReplicaSets, *revisionOf(t, n+1, "image: "+image, ""))
 		}
 
-		err := r.checkSkipped(Ranked{ReplicaSet: &r.state.ReplicaSets[0], Number: 1}, &Plan{})
+		_, err := r.planForDefault()
 
 		if (err == nil) != (c.refusal == "") || !strings.Contains(fmt.Sprint(err), c.refusal) {
 			t.Errorf("%s: got %v, want %q", name, err, c.refusal)

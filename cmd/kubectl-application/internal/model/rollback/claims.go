@@ -112,6 +112,8 @@ type Conflict struct {
 	// LiveDiffers and SpecDiffers are set if the live Deployment or the edited spec, respectively, differs from the
 	// revision in this field. Both are false for a field outside the pod template.
 	LiveDiffers, SpecDiffers bool
+	// BlocksApply is set if the operator applies none of the other fields either.
+	BlocksApply bool
 }
 
 // Conflicts returns the conflicts that keep the revision from rolling out. If claimsDropped is set, it assumes that the
@@ -129,7 +131,10 @@ func (p *Plan) Conflicts(claimsDropped bool) ([]Conflict, error) {
 	desired := templateOf(after.Intent.Object().Object)
 	for _, group := range ownership.GroupByField(apply.Conflicts) {
 		path := group.Conflicts[0].Path
-		conflict := Conflict{FieldConflict: group, LiveDiffers: p.differsFromRevision(p.live, path), SpecDiffers: p.differsFromRevision(desired, path)}
+		conflict := Conflict{
+			FieldConflict: group, BlocksApply: apply.Blocked,
+			LiveDiffers: p.differsFromRevision(p.live, path), SpecDiffers: p.differsFromRevision(desired, path),
+		}
 		if apply.Blocked || conflict.LiveDiffers {
 			conflicts = append(conflicts, conflict)
 		}

@@ -3,13 +3,10 @@ package rollback
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -50,16 +47,10 @@ func History(target shell.Target, s *state.State) (entries []Entry) {
 	return entries
 }
 
-// hasBlockingConflict reports whether a conflict keeps a rollback from reaching the Deployment.
-func hasBlockingConflict(app *v1alpha1.Application) bool {
-	isOnDeployment := func(c v1alpha1.FieldConflict) bool { return c.Kind == desired.DeploymentKind.Kind }
-	return !isApplied(app) && slices.ContainsFunc(app.Status.Conflicts, isOnDeployment)
-}
-
 func replicaSetEntries(target shell.Target, s *state.State) (entries []Entry) {
 	current := revision.Current(s.Deployment, s.ReplicaSets)
 	ranked := Rank(s)
-	canRollBack := s.Invalid == nil && s.App.DeletionTimestamp == nil && !hasBlockingConflict(s.App)
+	canRollBack := s.Invalid == nil && s.App.DeletionTimestamp == nil && !state.IsDeploymentBlocked(s.App)
 	for i := range s.ReplicaSets {
 		rs := &s.ReplicaSets[i]
 		recorded, _ := revision.Recorded(s.App, rs)
@@ -68,7 +59,7 @@ func replicaSetEntries(target shell.Target, s *state.State) (entries []Entry) {
 			Standing: StandingOf(s, rs), IsCurrent: rs == current,
 		}
 		if canRollBack && !entry.IsCurrent && slices.ContainsFunc(ranked, func(r Ranked) bool { return r.ReplicaSet == rs }) {
-			entry.Command = target.Kubectl("application", "rollback", s.App.Name, "--to-revision="+strconv.FormatInt(entry.Number, 10))
+			entry.Command = revisionCommand(target, s.App.Name, entry.Number)
 		}
 		if entry.Number > 0 {
 			entries = append(entries, entry)

@@ -3,7 +3,6 @@ package rollback
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -16,12 +15,14 @@ import (
 )
 
 // HotfixError says that a rollback needs no change of the spec, because other managers have overwritten the spec's values.
-// Their change may be a mistake or the user's own rollback, so the error has a command for each case.
+// Their change may be a reaction to a bad release, the user's own rollback or a mistake, so the error has a command for each case.
 type HotfixError struct {
 	// Redact hides the values of environment variables. It is set at first, because the error can end up in a job's log.
 	Redact bool
 
-	plan      *Plan
+	plan *Plan
+	// previous restores the release before that of the spec. It is nil if there is none to offer.
+	previous  *Plan
 	conflicts []Conflict
 	target    shell.Target
 }
@@ -33,7 +34,29 @@ func (r *request) hotfixError(p *Plan) error {
 	if err != nil || len(conflicts) == 0 {
 		return err
 	}
-	return &HotfixError{Redact: true, plan: p, conflicts: conflicts, target: r.target}
+	return &HotfixError{Redact: true, plan: p, previous: r.previousRelease(p), conflicts: conflicts, target: r.target}
+}
+
+// previousRelease plans the rollback to the best revision that precedes a hotfix and differs from the spec. The given plan is for
+// the revision before that hotfix. The result is nil if there is none, or if the Deployment has returned to an earlier revision already.
+func (r *request) previousRelease(beforeHotfix *Plan) *Plan {
+	running := revision.Current(r.state.Deployment, r.state.ReplicaSets)
+	if running != nil && revision.FirstNumber(running) < beforeHotfix.number {
+		return nil
+	}
+	for _, c := range Rank(r.state) {
+		if c.Number > beforeHotfix.number {
+			continue
+		}
+		p, err := r.restoreOverHotfixes(candidate{c.ReplicaSet, c.Number})
+		if err != nil {
+			return nil // an even older release is the user's decision
+		}
+		if len(p.Steps) > 0 {
+			return p
+		}
+	}
+	return nil
 }
 
 func (e *HotfixError) Error() string {
@@ -46,6 +69,10 @@ func (e *HotfixError) Error() string {
 		running := redact.Text(e.Redact, path, p.child.LiveAt(path), "none")
 		wanted := redact.Text(e.Redact, path, p.child.DesiredAt(path), "none")
 		fmt.Fprintf(&b, "  %s is %s, owned by %s; the spec has %s\n", printable.Text(conflict.Field), running, words.Owners(conflict.FieldConflict), wanted)
+	}
+	if e.previous != nil {
+		image := printable.Text(revision.Image(p.State.App, e.previous.ReplicaSet))
+		fmt.Fprintf(&b, "To return to the previous release, with image %s:\n  %s\n", image, revisionCommand(e.target, name, e.previous.number))
 	}
 	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec:\n  %s\n", e.keepCommand())
 
@@ -63,7 +90,7 @@ func (e *HotfixError) keepCommand() string {
 	s := e.plan.State
 	running := revision.Current(s.Deployment, s.ReplicaSets)
 	if running != nil && s.App.Spec.ConflictPolicy != v1alpha1.ConflictYield {
-		return e.target.Kubectl("application", "rollback", s.App.Name, "--to-revision="+strconv.FormatInt(revision.Number(running), 10))
+		return revisionCommand(e.target, s.App.Name, revision.Number(running))
 	}
 	return fieldsCommand(e.target, "keep", s.App.Name, e.conflicts)
 }

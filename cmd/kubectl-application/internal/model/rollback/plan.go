@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strconv"
 	"sync"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -50,6 +51,8 @@ type Plan struct {
 	// skipsDesired is set if the revision differs from the spec in a field that is skipped because another manager owns
 	// it.
 	skipsDesired bool
+	// replacesHotfixes is set if the spec gets the revision's value even in a field that a person has changed since.
+	replacesHotfixes bool
 	// child and after are the Deployment under the current and the edited spec.
 	child, after *children.Child
 	// desired, live and old are the pod template according to the spec, the cluster and the revision.
@@ -67,10 +70,20 @@ type Difference struct {
 	Reason string
 }
 
-// NewPlan reads the Deployment's ReplicaSets and pods into the state, and plans the rollback to a revision. 0 chooses the
-// first revision of Rank whose restoration changes the spec; it is an error if there is none.
-// The target is for the commands that errors suggest.
-func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, target shell.Target) (*Plan, error) {
+// Options describe a rollback.
+type Options struct {
+	// Revision is the revision to restore. 0 chooses the first one of Rank whose restoration changes the spec; it is an
+	// error if there is none.
+	Revision int64
+	// IsManual is set if a person runs the rollback, and not a CI job. The spec then gets a count that was raised by hand, and
+	// the revision's values for the fields of a hotfix.
+	IsManual bool
+	// Target is for the commands that errors suggest.
+	Target shell.Target
+}
+
+// NewPlan reads the Deployment's ReplicaSets and pods into the state, and plans a rollback.
+func NewPlan(ctx context.Context, c *kube.Client, s *state.State, o Options) (*Plan, error) {
 	name := s.App.Name
 	switch {
 	case s.Unreadable[appobject.Deployment] != nil:
@@ -81,7 +94,7 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 		return nil, fmt.Errorf("cannot roll back Application %s: it is being deleted", name)
 	case s.Deployment == nil || !metav1.IsControlledBy(s.Deployment, s.App):
 		return nil, fmt.Errorf("cannot roll back Application %s: it controls no Deployment. See why:\n  %s",
-			name, target.Kubectl("application", "status", name))
+			name, o.Target.Kubectl("application", "status", name))
 	}
 	// The permission to list pods is optional.
 	err := s.ReadPods(ctx, c)
@@ -94,13 +107,16 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 		return nil, err
 	}
 	readSchema := sync.OnceValues(func() (*crd.Schema, error) { return crd.Read(c) })
-	r := &request{state: s, child: child, readSchema: readSchema, target: target}
-	p, err := r.planFor(number)
-	if err == nil && len(p.Steps) > 0 {
-		err = r.checkReferences(ctx, c, p, number != 0)
+	r := &request{state: s, child: child, readSchema: readSchema, target: o.Target, isManual: o.IsManual}
+	p, err := r.planFor(o.Revision)
+	if err != nil || len(p.Steps) == 0 {
+		return p, err
 	}
-	if err != nil {
+	if err := r.checkReferences(ctx, c, p, o.Revision != 0); err != nil {
 		return nil, err
+	}
+	if o.IsManual {
+		return p, p.keepRaisedCount()
 	}
 	return p, nil
 }
@@ -114,6 +130,10 @@ func (p *Plan) Deployment() *unstructured.Unstructured { return p.child.Live }
 // HistoryCommand returns the command that lists the revisions of an Application.
 func HistoryCommand(target shell.Target, name string) string {
 	return target.Kubectl("rollout", "history", "deployment/"+name)
+}
+
+func revisionCommand(target shell.Target, name string, number int64) string {
+	return target.Kubectl("application", "rollback", name, "--to-revision="+strconv.FormatInt(number, 10))
 }
 
 // TakeCommand returns the command that takes conflicting fields of an Application's Deployment.

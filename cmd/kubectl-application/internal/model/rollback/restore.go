@@ -15,13 +15,20 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 )
 
-// restore plans the rollback to one revision.
-func (r *request) restore(c candidate) (*Plan, error) {
+// restore plans the rollback to one revision. In the fields that other managers own, the spec stays as it is.
+func (r *request) restore(c candidate) (*Plan, error) { return r.plan(c, false) }
+
+// restoreOverHotfixes is like restore, but also gives the spec the revision's values for the fields that one-time managers own.
+// Their live values stay until the user takes those fields, which then deploys the revision, and no mix of two releases.
+func (r *request) restoreOverHotfixes(c candidate) (*Plan, error) { return r.plan(c, true) }
+
+func (r *request) plan(c candidate, replacesHotfixes bool) (*Plan, error) {
 	managed := managedfields.Recorded(r.child.Live)
 	p := &Plan{
 		State: r.state, ReplicaSet: c.replicaSet, number: c.number, child: r.child, desired: templateOf(r.child.Intent.Object().Object),
-		owned:  managed.Filter(func(e managedfields.Entry) bool { return e.Name == v1alpha1.FieldManager }).AllFields(),
-		others: managed.Filter(func(e managedfields.Entry) bool { return e.Name != v1alpha1.FieldManager }),
+		replacesHotfixes: replacesHotfixes,
+		owned:            managed.Filter(func(e managedfields.Entry) bool { return e.Name == v1alpha1.FieldManager }).AllFields(),
+		others:           managed.Filter(func(e managedfields.Entry) bool { return e.Name != v1alpha1.FieldManager }),
 	}
 	if err := p.compute(r.readSchema); err != nil {
 		return nil, fmt.Errorf("cannot roll back Application %s to revision %d: %w. You can also apply the file of that release, "+

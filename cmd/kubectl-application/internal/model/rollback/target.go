@@ -86,6 +86,11 @@ func (s *selection) whole(path fieldpath.Path, v versions) any {
 	case len(owners) > 0 && v.desired != nil && isUnchanged: // a hotfix that has blocked the rollout of the spec
 		s.KeepsHotfix = true
 		return v.old
+	case len(owners) > 0 && s.replacesHotfix(path, v, owners):
+		if v.old == nil {
+			s.skip(path, v, "stays: owned by "+words.Managers(owners))
+		}
+		return v.old
 	case len(owners) > 0:
 		if v.desired != nil && !reflect.DeepEqual(v.desired, v.old) {
 			s.skipsDesired = true
@@ -109,6 +114,16 @@ func (s *selection) whole(path fieldpath.Path, v versions) any {
 		return withoutMutation(v)
 	}
 	return v.old
+}
+
+// replacesHotfix reports whether the spec gets the revision's value for a field that other managers own. That holds only for
+// a single value or an atomic list: the parts of any other field could stem from different writers.
+func (s *selection) replacesHotfix(path fieldpath.Path, v versions, owners []managedfields.Manager) bool {
+	if !s.replacesHotfixes || v.desired == nil || reflect.DeepEqual(v.desired, v.old) {
+		return false
+	}
+	mayWriteAgain := func(m managedfields.Manager) bool { return !m.IsOneTime() }
+	return !slices.ContainsFunc(owners, mayWriteAgain) && len(partsOf(path, v.old, v.desired, v.live)) == 0
 }
 
 // remove implements value for a field that the revision lacks, and whose parts cannot stay alone. The apply removes it with

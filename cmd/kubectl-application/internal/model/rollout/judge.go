@@ -220,8 +220,7 @@ func obstacle(r Release, o observation) Verdict {
 	resolve := []string{"application", "resolve", app.Name}
 	switch {
 	case app.Spec.Paused && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionSynced):
-		return fail("spec.paused is true, so the operator does not apply the spec",
-			"patch", spec.Reference(app.Name), "--type=merge", `--patch={"spec":{"paused":false}}`)
+		return fail("spec.paused is true, so the operator does not apply the spec", ResumeApplication(app.Name)...)
 	case isStalled && stalled.Reason == v1alpha1.ReasonFieldConflict:
 		return fail(stalled.Reason+": "+stalled.Message, resolve...)
 	case isStalled && stalled.Reason != v1alpha1.ReasonProgressDeadlineExceeded:
@@ -234,7 +233,8 @@ func obstacle(r Release, o observation) Verdict {
 		return fail(fmt.Sprintf("the image is yielded to %s, so Deployment %s %s (--allow-yielded accepts that)", o.imageOwners, app.Name, liveImage(o)),
 			"application", "take", app.Name, "--field="+desired.ImagePath(app).String())
 	case o.deployment != nil && podhealth.RolloutOf(o.deployment).Paused:
-		return Verdict{Outcome: Failed, Message: fmt.Sprintf("the rollout of Deployment %s is paused", app.Name), Next: resume(o), isPaused: true}
+		message := fmt.Sprintf("the rollout of Deployment %s is paused", app.Name)
+		return Verdict{Outcome: Failed, Message: message, Next: ResumeDeployment(app.Name, o.deployment), isPaused: true}
 	case isStalled && !deadlinePredatesGeneration(o):
 		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + stalled.Message, isAboutPods: true}
 	}
@@ -274,13 +274,4 @@ func isScaledToZero(o observation) bool {
 	// The counts in the status may be ten seconds old, unlike the message.
 	return ptr.Deref(o.app.Status.DeploymentStatus, appsv1.DeploymentStatus{}).Replicas == 0 ||
 		strings.Contains(o.app.Status.Message, podhealth.Sentence(o.app.Name, podhealth.PhraseScaledToZero))
-}
-
-// resume returns the kubectl arguments that unpause a Deployment. If spec.deployment sets the pause, they edit the
-// Application, because the operator would pause the Deployment again.
-func resume(o observation) []string {
-	if managedfields.Recorded(o.deployment).Fields(managedfields.Applier(v1alpha1.FieldManager)).Has(fieldpath.MakePathOrDie("spec", "paused")) {
-		return []string{"patch", spec.Reference(o.app.Name), "--type=json", `--patch=[{"op":"remove","path":"/spec/deployment/spec/paused"}]`}
-	}
-	return []string{"rollout", "resume", "deployment/" + o.app.Name}
 }

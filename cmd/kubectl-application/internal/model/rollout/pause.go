@@ -5,6 +5,10 @@ import (
 	"fmt"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -33,5 +37,19 @@ func (t *Tracker) awaitResume(v Verdict, o observation) Verdict {
 	t.advance = advance{}
 	names := cmp.Or(words.Managers(managers), "an unknown manager")
 	message := fmt.Sprintf("Deployment %s is paused by %s: waiting until it is resumed", o.app.Name, names)
-	return Verdict{Message: message, Next: resume(o)}
+	return Verdict{Message: message, Next: ResumeDeployment(o.app.Name, o.deployment)}
+}
+
+// ResumeApplication returns the kubectl arguments that unpause an Application.
+func ResumeApplication(name string) []string {
+	return []string{"patch", spec.Reference(name), "--type=merge", `--patch={"spec":{"paused":false}}`}
+}
+
+// ResumeDeployment returns the kubectl arguments that unpause a Deployment. If spec.deployment sets the pause, they edit the
+// Application, because the operator would pause the Deployment again.
+func ResumeDeployment(name string, deployment *appsv1.Deployment) []string {
+	if managedfields.Recorded(deployment).Fields(managedfields.Applier(v1alpha1.FieldManager)).Has(fieldpath.MakePathOrDie("spec", "paused")) {
+		return []string{"patch", spec.Reference(name), "--type=json", `--patch=[{"op":"remove","path":"/spec/deployment/spec/paused"}]`}
+	}
+	return []string{"rollout", "resume", "deployment/" + name}
 }

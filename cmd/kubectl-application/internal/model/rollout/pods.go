@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -73,6 +74,17 @@ type PodFailure struct {
 	// Key is the same for all pods of a ReplicaSet that fail for this reason.
 	Key     string
 	Message string
+}
+
+// FailuresBeside returns the failures of the pods that a rollback to a ReplicaSet removes.
+func FailuresBeside(s *state.State, restored *appsv1.ReplicaSet) []PodFailure {
+	var pods []*corev1.Pod
+	for i := range s.Pods {
+		if !metav1.IsControlledBy(&s.Pods[i], restored) {
+			pods = append(pods, &s.Pods[i])
+		}
+	}
+	return podFailures(s.PodCauses(pods, s.PodsReadAt))
 }
 
 // podFailures returns the failures of pods, with the first pod for each cause.

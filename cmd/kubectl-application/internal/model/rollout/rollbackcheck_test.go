@@ -8,6 +8,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -83,7 +84,14 @@ func TestOnlyTheFailingPodsOfThisReleaseAreRolledBack(t *testing.T) {
 		},
 		"failing pods, checked once": {edits: []edit{unavailable}, checksOnce: true},
 
-		"a conflict":        {edits: []edit{unavailable, inStatus(stalled(v1alpha1.ReasonFieldConflict))}, refusal: "not the cause"},
+		"a conflict": {edits: []edit{unavailable, inStatus(stalled(v1alpha1.ReasonFieldConflict))}, refusal: "not the cause"},
+		"a conflict on the Deployment": {
+			edits: []edit{unavailable, inStatus(stalled(v1alpha1.ReasonFieldConflict)), func(s *state.State) {
+				s.App.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "Deployment", Field: ".spec.replicas"}}
+				meta.RemoveStatusCondition(&s.App.Status.Conditions, v1alpha1.ConditionSynced)
+			}},
+			refusal: "a conflict blocks its Deployment",
+		},
 		"an invalid spec":   {edits: []edit{unavailable, inStatus(notReady(v1alpha1.ReasonInvalid))}, refusal: "not the cause"},
 		"a forbidden write": {edits: []edit{unavailable, inStatus(notReady(v1alpha1.ReasonForbidden))}, refusal: "not the cause"},
 		"a missing kind":    {edits: []edit{kindMissing}, refusal: "not the cause"},

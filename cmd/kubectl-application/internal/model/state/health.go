@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
@@ -83,4 +84,13 @@ func OfSynced(app *v1alpha1.Application) string {
 func HasRouteReason(reachable *metav1.Condition) bool {
 	return reachable != nil &&
 		slices.Contains([]string{v1alpha1.ReasonRouteMissing, v1alpha1.ReasonRoutePending, v1alpha1.ReasonRouteRejected}, reachable.Reason)
+}
+
+// IsDeploymentBlocked reports whether the status shows a conflict that keeps the spec from reaching the Deployment.
+func IsDeploymentBlocked(app *v1alpha1.Application) bool {
+	synced := CurrentCondition(app, v1alpha1.ConditionSynced)
+	if synced != nil && synced.Status == metav1.ConditionTrue {
+		return false
+	}
+	return slices.ContainsFunc(app.Status.Conflicts, func(c v1alpha1.FieldConflict) bool { return c.Kind == desired.DeploymentKind.Kind })
 }

@@ -118,34 +118,6 @@ func (v Printer) value(step spec.Step, value any) string {
 	return redact.Text(v.Redact, step.Path, value, "none")
 }
 
-// Next prints the one command that continues the rollback.
-func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
-	name := p.State.App.Name
-	step, command := "wait for the rollout", v.Target.Kubectl("application", "wait", name)
-	if len(p.Steps) == 0 {
-		step, command = "to choose another revision for --to-revision, list them", rollback.HistoryCommand(v.Target, name)
-	}
-	repeat := ""
-	for _, field := range conflicts {
-		if !field.LiveDiffers { // the revision does not determine which value is right
-			step, command = "resolve the conflicts", v.Target.Kubectl("application", "resolve", name)
-			break
-		}
-		if field.SpecDiffers {
-			repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.Revision())
-		}
-		step, command = "take the conflicting fields"+repeat, rollback.TakeCommand(v.Target, name, conflicts)
-	}
-	fmt.Fprintf(v.Out, "Next, %s:\n  %s\n", step, command)
-	if keep := p.KeepYieldedCommand(v.Target); keep != "" {
-		fmt.Fprintf(v.Out, "The spec still differs from the revision in fields that are yielded. Put the revision's values into the spec:\n  %s\n", keep)
-	}
-	if p.KeepsHotfix {
-		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n",
-			v.Target.Kubectl("application", "take", name, "--shared"))
-	}
-}
-
 func (v Printer) warn(format string, args ...any) {
 	fmt.Fprintf(v.ErrOut, "Warning: "+format+"\n", args...)
 }

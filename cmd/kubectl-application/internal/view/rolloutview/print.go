@@ -55,6 +55,11 @@ func (p *Progress) Print(v rollout.Verdict, pods []rollout.PodFailure) {
 		p.last = v.Message
 		fmt.Fprintf(p.Out, "%s: %s\n", p, asText(p.inProgress.withoutRepeats(v.Message)))
 	}
+	p.PodFailures(pods)
+}
+
+// PodFailures prints the pod failures that are new.
+func (p *Progress) PodFailures(pods []rollout.PodFailure) {
 	for _, pod := range pods {
 		if !slices.Contains(p.printed, pod.Key) {
 			p.printed = append(p.printed, pod.Key)

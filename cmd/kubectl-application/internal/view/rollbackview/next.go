@@ -1,0 +1,84 @@
+package rollbackview
+
+import (
+	"fmt"
+
+	"k8s.io/utils/ptr"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
+)
+
+// step is a command with its purpose.
+type step struct{ purpose, command string }
+
+// Next prints the commands that continue the rollback, and says so if the pods stay until then.
+func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
+	if cause := whyPodsStay(p, conflicts); cause != "" && len(p.Steps) > 0 {
+		fmt.Fprintf(v.Out, "The pods have not changed, because %s. If you repeat the rollback, pass --to-revision=%d, or it can choose another revision.\n",
+			cause, p.Revision())
+	}
+	lead := "Next,"
+	for _, s := range v.steps(p, conflicts) {
+		fmt.Fprintf(v.Out, "%s %s:\n  %s\n", lead, s.purpose, s.command)
+		lead = "Then"
+	}
+	if keep := p.KeepYieldedCommand(v.Target); keep != "" {
+		fmt.Fprintf(v.Out, "The spec still differs from the revision in fields that are yielded. Put the revision's values into the spec:\n  %s\n", keep)
+	}
+	if p.KeepsHotfix {
+		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n",
+			v.Target.Kubectl("application", "take", p.State.App.Name, "--shared"))
+	}
+}
+
+// whyPodsStay returns the reason why the restored spec replaces no pod yet, or "".
+func whyPodsStay(p *rollback.Plan, conflicts []rollback.Conflict) string {
+	deployment := p.State.Deployment
+	switch {
+	case len(conflicts) > 0 && conflicts[0].BlocksApply:
+		return "a conflict blocks the Deployment"
+	case p.State.App.Spec.Paused:
+		return "the Application is paused"
+	case deployment.Spec.Paused:
+		return "the Deployment is paused"
+	case ptr.Deref(deployment.Spec.Replicas, 1) == 0:
+		return "the Deployment is scaled to zero"
+	}
+	return ""
+}
+
+// steps returns at least one step. The Deployment resumes last, so that it rolls out only the restored template.
+func (v Printer) steps(p *rollback.Plan, conflicts []rollback.Conflict) (steps []step) {
+	app, deployment := p.State.App, p.State.Deployment
+	if len(conflicts) > 0 {
+		steps = append(steps, v.endConflicts(p, conflicts))
+	}
+	if app.Spec.Paused {
+		steps = append(steps, step{"resume the Application", v.Target.Kubectl(rollout.ResumeApplication(app.Name)...)})
+	}
+	if deployment.Spec.Paused {
+		steps = append(steps, step{"resume the Deployment", v.Target.Kubectl(rollout.ResumeDeployment(app.Name, deployment)...)})
+	}
+	switch {
+	case len(steps) > 0:
+		return steps
+	case len(p.Steps) == 0:
+		return []step{{"to choose another revision for --to-revision, list them", rollback.HistoryCommand(v.Target, app.Name)}}
+	}
+	return []step{{"wait for the rollout", v.Target.Kubectl("application", "wait", app.Name)}}
+}
+
+func (v Printer) endConflicts(p *rollback.Plan, conflicts []rollback.Conflict) step {
+	name := p.State.App.Name
+	repeat := ""
+	for _, field := range conflicts {
+		if !field.LiveDiffers { // the revision does not determine which value is right
+			return step{"resolve the conflicts", v.Target.Kubectl("application", "resolve", name)}
+		}
+		if field.SpecDiffers {
+			repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.Revision())
+		}
+	}
+	return step{"take the conflicting fields" + repeat, rollback.TakeCommand(v.Target, name, conflicts)}
+}

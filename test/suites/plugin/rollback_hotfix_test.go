@@ -1,0 +1,81 @@
+package plugin
+
+import (
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+)
+
+var _ = Describe("A rollback by hand", withControllers, func() {
+	const bad = "{image: a:2, replicas: 2, strategy: {type: RollingUpdate}}"
+	BeforeEach(func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: a:1, replicas: 2, strategy: {type: RollingUpdate}}")
+	})
+
+	It("keeps a raised count, and never deploys the release that the count has held back", func(ctx SpecContext) {
+		mustKubectl(ctx, "scale", "deployment/web", "--replicas=4")
+		applySpec(ctx, bad)
+		awaitConflicts(ctx)
+		r := plugin(ctx, "rollback", "web", "--yes")
+		Expect(r.stdout).To(And(ContainSubstring(".spec.replicas: 2 -> 4"), Not(ContainSubstring("have not changed"))))
+		Expect(r.stderr).To(ContainSubstring("replicas: 4 into your file"))
+		awaitRollout(ctx)
+		Expect(replicaSets(ctx)).To(HaveLen(1))
+
+		By("lowering the count again, as the changelog says")
+		succeeds(ctx, "take", "web", "--shared", "--yes")
+		expectNextRelease(ctx, "replicas: 2")
+	})
+
+	DescribeTable("changes only the image in the spec, says so, and prints the command that replaces the pods, after",
+		func(ctx SpecContext, next string, commands ...string) {
+			releaseWorkingRevision(ctx, bad)
+			for _, command := range commands {
+				Expect(paste(ctx, "kubectl --namespace="+namespace+" "+command).code).To(BeZero())
+			}
+			want := theApplication(ctx).Spec
+			want.Image = "a:1"
+
+			printed := succeeds(ctx, "rollback", "web", "--yes")
+			Expect(theApplication(ctx).Spec).To(BeComparableTo(want))
+			Expect(printed).To(MatchRegexp(`The pods have not changed, because .*--to-revision=1.*\nNext, .*\n  kubectl ` + next))
+			Expect(pasteWithInput(ctx, commandsIn(printed)[0], "T\ny\n").code).To(BeZero())
+			awaitRollout(ctx)
+			Expect(theContainer(ctx).Image).To(Equal("a:1"))
+		},
+		Entry("a lowered count", "application resolve", "scale deployment/web --replicas=1"),
+		Entry("a count that a controller has raised", "application resolve",
+			"patch deployment/web --field-manager=keda --patch='spec: {replicas: 3}'"),
+		Entry("a raised count under Flux", "application resolve",
+			"label appl/web kustomize.toolkit.fluxcd.io/name=shop", "scale deployment/web --replicas=3"),
+		Entry("a change to Recreate", "application resolve",
+			"patch deployment/web --patch='spec: {strategy: {type: Recreate, rollingUpdate: null}}'"),
+		Entry("a pause of the Application", "patch", "patch appl/web --type=merge --patch='spec: {paused: true}'"),
+		Entry("a pause of the Deployment", "rollout resume", "rollout pause deployment/web"),
+	)
+
+	It("prints why the pods of the release cannot be scheduled", func(ctx SpecContext) {
+		releaseRevision(ctx, "{image: a:2, replicas: 2, nodeSelector: {pool: missing}}")
+		Eventually(ctx, func() string { return plugin(ctx, "status", "web").stdout }).Should(ContainSubstring("Unschedulable"))
+		Expect(succeeds(ctx, "rollback", "web", "--yes")).To(MatchRegexp(`pod web-\S+: Unschedulable: .*node affinity/selector`))
+	})
+
+	It("is needed before the status advises resuming a failing rollout", func(ctx SpecContext) {
+		releaseRevision(ctx, "{image: '"+unpullableImage+"', replicas: 2}")
+		Eventually(ctx, nextCommand).Should(HavePrefix("kubectl describe pod"))
+		mustKubectl(ctx, "rollout", "pause", "deployment/web")
+		awaitReplicaSet(ctx)
+		Expect(nextCommand(ctx)).To(HavePrefix("kubectl describe pod"))
+		succeeds(ctx, "rollback", "web", "--yes")
+		Eventually(ctx, nextCommand).Should(HavePrefix("kubectl rollout resume"))
+	})
+})
+
+var _ = It("The keep command says that an added variable has no conflict and is not copied", func(ctx SpecContext) {
+	const container = `--field=.spec.template.spec.containers[name="app"]`
+	givenSynced(ctx, "{image: a:1, env: [{name: A, value: a}]}")
+	mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG=1")
+	for _, field := range []string{".env", `.env[name="DEBUG"]`, `.env[name="DEBUG"].value`} {
+		Expect(succeeds(ctx, "keep", "web", container+field, "--yes")).To(MatchRegexp("DEBUG.* has no conflict.*add it to the spec yourself"))
+	}
+	Expect(succeeds(ctx, "keep", "web", container+".image", "--yes")).To(ContainSubstring("Nothing needs to be changed"))
+})
