@@ -16,7 +16,7 @@ var _ = Describe("A rollback by hand", withControllers, func() {
 		applySpec(ctx, bad)
 		awaitConflicts(ctx)
 		r := plugin(ctx, "rollback", "web", "--yes")
-		Expect(r.stdout).To(And(ContainSubstring(".spec.replicas: 2 -> 4"), Not(ContainSubstring("have not changed"))))
+		Expect(r.stdout).To(And(ContainSubstring(".spec.replicas: 2 -> 4"), ContainSubstring("revision 1 is running already")))
 		Expect(r.stderr).To(ContainSubstring("replicas: 4 into your file"))
 		awaitRollout(ctx)
 		Expect(replicaSets(ctx)).To(HaveLen(1))
@@ -24,6 +24,17 @@ var _ = Describe("A rollback by hand", withControllers, func() {
 		By("lowering the count again, as the changelog says")
 		succeeds(ctx, "take", "web", "--shared", "--yes")
 		expectNextRelease(ctx, "replicas: 2")
+	})
+
+	It("says that it has discarded a held-back file, and returns to that release when it is repeated", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, bad)
+		mustKubectl(ctx, "scale", "deployment/web", "--replicas=4")
+		applySpec(ctx, "{image: a:1, replicas: 2}")
+		awaitConflicts(ctx)
+		Expect(succeeds(ctx, "rollback", "web", "--yes")).To(MatchRegexp("No pod is replaced.*repeat the rollback"))
+		awaitRollout(ctx)
+		Expect(succeeds(ctx, "rollback", "web", "--yes")).NotTo(ContainSubstring("No pod is replaced"))
+		awaitServing(ctx, "a:1")
 	})
 
 	DescribeTable("changes only the image in the spec, says so, and prints the command that replaces the pods, after",

@@ -63,7 +63,11 @@ func (e *HotfixError) Error() string {
 	p := e.plan
 	name := p.State.App.Name
 	var b strings.Builder
-	fmt.Fprintf(&b, "cannot roll back Application %s: revision %d needs no change of the spec, but the Deployment has other values:\n", name, p.number)
+	cause := "needs no change of the spec, but the Deployment has other values"
+	if p.skipsDesired {
+		cause = "differs from the spec only in fields that other managers have changed"
+	}
+	fmt.Fprintf(&b, "cannot roll back Application %s: revision %d %s:\n", name, p.number, cause)
 	for _, conflict := range e.conflicts {
 		path := conflict.Conflicts[0].Path
 		running := redact.Text(e.Redact, path, p.child.LiveAt(path), "none")
@@ -77,7 +81,7 @@ func (e *HotfixError) Error() string {
 	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec:\n  %s\n", e.keepCommand())
 
 	repeat := ""
-	if p.skipsDesired {
+	if p.skipsDesired && e.previous == nil {
 		repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.number)
 	}
 	fmt.Fprintf(&b, "To deploy the spec's values instead, take the conflicting fields%s:\n  %s", repeat, TakeCommand(e.target, name, e.conflicts))

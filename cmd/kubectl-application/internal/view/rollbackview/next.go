@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
 )
@@ -14,9 +15,14 @@ type step struct{ purpose, command string }
 
 // Next prints the commands that continue the rollback, and says so if the pods stay until then.
 func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
-	if cause := whyPodsStay(p, conflicts); cause != "" && len(p.Steps) > 0 {
+	switch cause := whyPodsStay(p, conflicts); {
+	case len(p.Steps) == 0:
+		// The preview has said that nothing changes.
+	case cause != "":
 		fmt.Fprintf(v.Out, "The pods have not changed, because %s. If you repeat the rollback, pass --to-revision=%d, or it can choose another revision.\n",
 			cause, p.Revision())
+	case p.ReplicaSet == revision.Current(p.State.Deployment, p.State.ReplicaSets):
+		fmt.Fprintf(v.Out, "No pod is replaced, because revision %d is running already. If that is the bad release, repeat the rollback.\n", p.Revision())
 	}
 	lead := "Next,"
 	for _, s := range v.steps(p, conflicts) {
