@@ -32,6 +32,9 @@ func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, s
 	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
 	matchesSpec := reflect.DeepEqual(child.Live.Object["spec"], defaulted.Object["spec"])
 	for _, entry := range managed {
+		if entry.APIVersion == child.Live.GetAPIVersion() && entry.Subresource == "" {
+			t.fields = t.fields.Union(emptyFields(entry.Fields, child.Live, defaulted))
+		}
 		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" && matchesSpec {
 			// Also take fields that exist only in the entry's API version, such as the CPU target of autoscaling/v1.
 			// They have another path in the live version, and would conflict there. Their values cannot be compared
@@ -72,6 +75,23 @@ func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstruc
 		}
 	})
 	return matching
+}
+
+// emptyFields returns the fields that neither object has. A manager that applies an empty value, such as 0, owns its field
+// although the API server stores nothing. A list item outside the spec stays whole with its owner.
+func emptyFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstructured) *fieldpath.Set {
+	empty := fieldpath.NewSet()
+	for path := range fields.All() {
+		item := path
+		for len(item) > 0 && item[len(item)-1].Key == nil {
+			item = item[:len(item)-1]
+		}
+		isAbsent := ownership.ValueAt(live.Object, path) == nil && ownership.ValueAt(defaulted.Object, path) == nil
+		if isAbsent && ownership.ValueAt(defaulted.Object, item) != nil {
+			empty.Insert(path.Copy())
+		}
+	}
+	return empty
 }
 
 // fieldsIn returns the subset of fields that exist in the object.

@@ -28,14 +28,18 @@ func TestTakeoverMovesOnlyClaimsOnDesiredValuesAndDefaults(t *testing.T) {
 		return `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{` + fields + `}}}}}}`
 	}
 	const key, foreign = `".":{},"f:name":{},`, `"f:env":{"k:{\"name\":\"FOREIGN\"}":{".":{},"f:name":{}}}`
+	const emptyForeign = `"f:env":{"k:{\"name\":\"FOREIGN\"}":{".":{},"f:name":{},"f:value":{}}}`
 	for name, tc := range map[string]struct{ manager, owned, remaining string }{
-		"a desired value":           {"helm", key + `"f:image":{}`, ""},
-		"a server default":          {"helm", `"f:imagePullPolicy":{}`, ""},
-		"an item with only its key": {"helm", `"f:env":{"k:{\"name\":\"EMPTY\"}":{".":{},"f:name":{}}}`, ""},
-		"a conflicting value":       {"helm", `"f:args":{},"f:image":{}`, `"f:args":{}`},
-		"a field outside the spec":  {"helm", key + foreign + `,"f:image":{}`, foreign},
-		"only the path to a field":  {"injector", `".":{},` + foreign + `,"f:name":{}`, `".":{},` + foreign + `,"f:name":{}`},
-		"a spared manager":          {"spared", `"f:image":{}`, `"f:image":{}`},
+		"a desired value":                            {"helm", key + `"f:image":{}`, ""},
+		"a server default":                           {"helm", `"f:imagePullPolicy":{}`, ""},
+		"an item with only its key":                  {"helm", `"f:env":{"k:{\"name\":\"EMPTY\"}":{".":{},"f:name":{}}}`, ""},
+		"a conflicting value":                        {"helm", `"f:args":{},"f:image":{}`, `"f:args":{}`},
+		"a field outside the spec":                   {"helm", key + foreign + `,"f:image":{}`, foreign},
+		"only the path to a field":                   {"injector", `".":{},` + foreign + `,"f:name":{}`, `".":{},` + foreign + `,"f:name":{}`},
+		"an empty value":                             {"helm", `"f:stdin":{}`, ""},
+		"a desired value that a hotfix has emptied":  {"ops", `"f:workingDir":{}`, `"f:workingDir":{}`},
+		"an empty value in an item outside the spec": {"injector", emptyForeign, emptyForeign},
+		"a spared manager":                           {"spared", `"f:image":{}`, `"f:image":{}`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			entry := func(manager, fields string) metav1.ManagedFieldsEntry {
@@ -51,7 +55,8 @@ func TestTakeoverMovesOnlyClaimsOnDesiredValuesAndDefaults(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			takeover := PlanTakeover(child, deployment("args: [spec], env: [{name: EMPTY}]"), func(m managedfields.Manager) bool { return m.Name == "spared" })
+			defaulted := deployment("args: [spec], env: [{name: EMPTY}], workingDir: /srv")
+			takeover := PlanTakeover(child, defaulted, func(m managedfields.Manager) bool { return m.Name == "spared" })
 			entries, err := takeover.ManagedFields()
 			if err != nil {
 				t.Fatal(err)
