@@ -35,19 +35,19 @@ func (p *Plan) Edit(live *unstructured.Unstructured) (*unstructured.Unstructured
 // only fields that are listed there. It creates a missing annotation, unless the next apply of either kind undoes the
 // rollback without one.
 func (p *Plan) recordAsApplied(before, after *unstructured.Unstructured) error {
-	text := before.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
-	applied := map[string]any{"apiVersion": before.GetAPIVersion(), "kind": before.GetKind(), "metadata": map[string]any{"name": before.GetName()}}
+	applied, isRecorded, err := tools.LastApplied(before)
+	if err != nil {
+		return err
+	}
 	mayAddFields := slices.ContainsFunc(p.Steps, func(s spec.Step) bool { return s.Before == nil || len(fieldsOf(s.After)) > 0 })
 	owner, hasOwner := fileManager(managedfields.Recorded(before))
-	if text != "" {
-		if err := json.Unmarshal([]byte(text), &applied); err != nil {
-			return err
-		}
-	} else if !mayAddFields && hasOwner && owner.Operation == metav1.ManagedFieldsOperationApply {
+	if !isRecorded && !mayAddFields && hasOwner && owner.Operation == metav1.ManagedFieldsOperationApply {
 		return nil
 	}
-	applied = fieldsOf(applied) // the annotation may be null
-	applied["spec"] = mirror(fieldsOf(applied["spec"]), fieldsOf(before.Object["spec"]), fieldsOf(after.Object["spec"]), text == "")
+	if len(applied) == 0 {
+		applied = map[string]any{"apiVersion": before.GetAPIVersion(), "kind": before.GetKind(), "metadata": map[string]any{"name": before.GetName()}}
+	}
+	applied["spec"] = mirror(fieldsOf(applied["spec"]), fieldsOf(before.Object["spec"]), fieldsOf(after.Object["spec"]), !isRecorded)
 	encoded, err := json.Marshal(applied)
 	spec.Put(after, tools.LastAppliedPath, string(encoded)+"\n")
 	return err

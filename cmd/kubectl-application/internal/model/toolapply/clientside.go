@@ -1,7 +1,6 @@
 package toolapply
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -22,6 +21,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // applyClientSide returns the object after the patch that the tool computes from its previous manifest, the new one and
@@ -144,19 +144,14 @@ func (p *prediction) findLeftoverKeys(previous map[string]any) {
 	}
 }
 
-// lastApplied returns the manifest that client-side kubectl has recorded in an object. It is empty if there is none,
-// and also beside an error.
+// lastApplied returns the manifest with which client-side kubectl compares the next one. It is empty beside an error.
 func lastApplied(live *unstructured.Unstructured) (map[string]any, error) {
-	var manifest map[string]any
-	recorded := cmp.Or(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation], "{}")
-	if err := utiljson.Unmarshal([]byte(recorded), &manifest); err != nil || manifest == nil {
-		return map[string]any{}, err
-	}
+	manifest, _, err := tools.LastApplied(live)
 	// kubectl records the annotations even if there are none, and never deletes the whole map.
 	if annotations, _, _ := unstructured.NestedMap(manifest, "metadata", "annotations"); len(annotations) == 0 {
 		unstructured.RemoveNestedField(manifest, "metadata", "annotations")
 	}
-	return manifest, nil
+	return manifest, err
 }
 
 // mergeClientSide returns a live object, without managedFields, after the patch from the previous manifest to the next.

@@ -58,7 +58,8 @@ func FileMethod(live metav1.Object, manager string, serverSide *bool) (method Me
 	}
 	method = Method{Tool: ByManager(cmp.Or(manager, applier, Kubectl.Manager)), ClientSide: !ptr.Deref(serverSide, applier != "" || manager != "")}
 	if method.ClientSide {
-		return method, live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
+		_, isRecorded, _ = LastApplied(live) // the content does not matter
+		return method, isRecorded
 	}
 	return method, method.Manager == applier
 }
