@@ -1,6 +1,6 @@
 // Package defaults finds the fields of an object that the API server has defaulted. No static list covers every
 // Kubernetes version, so the package creates the object in dry runs without some of its fields. A field that comes back
-// with its original value is a default.
+// with its original value is a default, unless an applied manifest has it.
 package defaults
 
 import (
@@ -39,6 +39,7 @@ var allocated = []string{"clusterIP", "clusterIPs", "healthCheckNodePort", "node
 // Without returns a copy of an object without the API server's defaults in its spec.
 func Without(ctx context.Context, object *unstructured.Unstructured, create Create) (*unstructured.Unstructured, error) {
 	s := &search{object: object, create: create}
+	chosen := chosenFields(object)
 	var all []fieldpath.Path
 	for _, f := range fieldsOf(object.Object["spec"], fieldpath.MakePathOrDie("spec")) {
 		switch isAllocated := slices.Contains(allocated, nameOf(f)); {
@@ -46,7 +47,7 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 			// Send this field in every request, because the defaults of other fields depend on it.
 		case isAllocated:
 			s.kept = append(s.kept, f)
-		default:
+		case !chosen.Has(f):
 			all = append(all, f)
 		}
 	}

@@ -1,0 +1,57 @@
+package defaults
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"sigs.k8s.io/structured-merge-diff/v6/typed"
+	"sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+)
+
+// chosenFields returns the fields that an applied manifest has, apart from known defaults. If a mutating policy sets such
+// a field too, a dry run cannot tell it from a default. The paths select list items by index, as those of fieldsOf do.
+func chosenFields(object *unstructured.Unstructured) *fieldpath.Set {
+	isApplied := tools.InAppliedManifest(object)
+	chosen := fieldpath.NewSet()
+	for path := range keyedFields(object).Leaves().All() {
+		if isApplied(path) && !ownership.IsKey(path) && !record.HasDefault(object, path) {
+			chosen.Insert(withIndexes(object, path))
+		}
+	}
+	return chosen
+}
+
+// keyedFields returns the fields of an object as managedFields name them. Only the schema has those without an owner, and only
+// managedFields have those of a newer Kubernetes.
+func keyedFields(object *unstructured.Unstructured) *fieldpath.Set {
+	owned := managedfields.Recorded(object).AllFields()
+	empty := appobject.SchemaOf(object.GroupVersionKind())
+	if empty == nil {
+		return owned
+	}
+	all, err := typed.AsTypedUnvalidated(value.NewValueInterface(object.Object), empty.Schema(), empty.TypeRef()).ToFieldSet()
+	if err != nil {
+		return owned
+	}
+	return all.Union(owned)
+}
+
+func withIndexes(object *unstructured.Unstructured, path fieldpath.Path) fieldpath.Path {
+	indexed := path.Copy()
+	for i, element := range path {
+		if element.Key == nil {
+			continue
+		}
+		items, _ := ownership.ValueAt(object.Object, path[:i]).([]any)
+		hasKey := func(item any) bool { return ownership.ValueAt([]any{item}, fieldpath.Path{element}) != nil }
+		indexed[i] = fieldpath.IndexElement(slices.IndexFunc(items, hasKey))
+	}
+	return indexed
+}
