@@ -106,6 +106,9 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 		app = c.shorten(c.shareLabels(app))
 		c.noteRepeatedPorts(app)
 		c.noteRepeatedImage(app)
+		if app.Spec.Selector != nil {
+			c.note("selector", "In a renamed copy, change or remove each selector and its pod labels, or both workloads share their traffic.")
+		}
 	}
 	generated, err := generatedNameNotes(app)
 	if err != nil {

@@ -11,12 +11,19 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/together"
 )
 
+// veleroBackupLabel is on each restored object. Velero's other labels, such as exclude-from-backup, are the user's settings.
+const veleroBackupLabel = "velero.io/backup-name"
+
 // IsMark reports whether a label or annotation is a tool's tracking mark, or has the key of its keep annotation. Both
-// concern only the tool that deployed the object, so they do not belong in an Application.
+// concern only the tool that deployed or restored the object, so they do not belong in an Application.
 func IsMark(key, value string) bool {
-	return key == ApplySetLabel || slices.ContainsFunc(All(), func(t *Tool) bool {
+	if key == ApplySetLabel || key == together.RestoreLabel || key == veleroBackupLabel {
+		return true
+	}
+	return slices.ContainsFunc(All(), func(t *Tool) bool {
 		return t.isMark(key, value) || slices.ContainsFunc(keepAnnotations[t], func(a keepAnnotation) bool { return a.key == key })
 	})
 }
