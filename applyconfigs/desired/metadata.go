@@ -45,8 +45,8 @@ func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
 	delete(own, v1alpha1.LabelName)
 	partial := RowOf(kind.Kind).partial.of(app)
 	content, _ := ownership.ToContent(partial) // empty if it is not valid JSON
-	maps.DeleteFunc(own, func(name, _ string) bool {
-		_, selects := app.Selector().MatchLabels[name]
+	maps.DeleteFunc(own, func(name, value string) bool {
+		selects := app.Selector().MatchLabels[name] == value
 		_, isCommon := app.Spec.Labels[name]
 		_, isInServiceLabels := app.Spec.ServiceLabels[name]
 		isForService := isInServiceLabels && kind.Kind == ServiceKind.Kind

@@ -24,7 +24,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Short: "Print the children of an Application as plain manifests",
 		Long: `Print all live children of an Application as plain manifests: its Deployment, and any Service, HorizontalPodAutoscaler,
 PodDisruptionBudget and HTTPRoute. Owner references, the API server's defaults and the labels that name the operator are left out.
-Standard error says so if the replica count or the label app.kubernetes.io/instance is left out too.
+Standard error says so if the replica count, a restart annotation or the label app.kubernetes.io/instance is left out too.
 
 Nothing is changed. Standard error shows the commands that delete the Application and keep its children,
 and the steps to take first if the Application comes from Git or a chart.`,
@@ -55,14 +55,16 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	}
 	autoscalers := f.Autoscalers(ctx, c)
 	p, controlled := &manifestview.Printer{Out: f.Out}, s.Controlled()
-	losesInstance := false
+	losesInstance, resetsCount := false, false
 	for _, child := range controlled {
 		child := child.Live
 		if scaler := conversion.Scaler(child, autoscalers); scaler != "" {
 			manifestview.LeftOutCount(f.ErrOut, scaler, child)
+			resetsCount = conversion.ApplyResetsCount(child)
 			child = conversion.WithoutReplicas(child)
 		}
 		plain := conversion.Plain(s.App, withoutDefaults(ctx, f, create, child))
+		manifestview.LeftOutAnnotations(f.ErrOut, child.GetKind(), conversion.OmitRewritten(plain, child))
 		if err := p.Manifest(plain, conversion.SelectorNote(child)); err != nil {
 			return err
 		}
@@ -78,6 +80,9 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	}
 	if losesInstance {
 		manifestview.LeftOutInstance(f.ErrOut, s.App.Name)
+	}
+	if resetsCount {
+		manifestview.KeepCountStep(f.ErrOut, f.DeletionTarget(c.Namespace), s.App.Name)
 	}
 	manifestview.OrphanSteps(f.ErrOut, f.DeletionTarget(c.Namespace), s.App.Name)
 	return nil

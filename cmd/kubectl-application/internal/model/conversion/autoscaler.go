@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
@@ -49,6 +50,12 @@ func CountWarning(scaler string, live *unstructured.Unstructured) string {
 	return fmt.Sprintf("The file lacks the replica count of %v, which %s has set, so a new cluster would start with one pod. "+
 		`That is right for a downscaler or any other tool that keeps scaling. If the count is meant to stay, add "replicas: %[1]v" to the spec`,
 		count, scaler)
+}
+
+// ApplyResetsCount reports whether a client-side apply of a Deployment without spec.replicas would delete the live count.
+func ApplyResetsCount(live *unstructured.Unstructured) bool {
+	previous, _, _ := tools.LastApplied(live) // kubectl applies nothing if it cannot decode the annotation
+	return ownership.ValueAt(previous, replicaCount) != nil
 }
 
 // WithoutReplicas returns a copy of a Deployment without spec.replicas.

@@ -2,13 +2,18 @@ package conversion
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // Plain returns a child as a standalone manifest, without the metadata that the operator, the API server and
@@ -60,4 +65,28 @@ func SelectorNote(child *unstructured.Unstructured) string {
 		return ""
 	}
 	return fmt.Sprintf("The pods keep the label %s=%s: the selector of a Deployment cannot be changed.", v1alpha1.LabelOwner, owner)
+}
+
+// OmitRewritten removes the annotations that a known program keeps updating from the manifest of a live child, and returns
+// their names. A file that pins the time of a restart would replace the pods after the next restart. An annotation stays if an
+// applied manifest has it, because the apply of a file without it would delete it.
+func OmitRewritten(manifest, live *unstructured.Unstructured) (names []string) {
+	isApplied := tools.InAppliedManifest(live)
+	for _, place := range []fieldpath.Path{annotationsOfObject, annotationsOfPods} {
+		annotations, _ := ownership.ValueAt(manifest.Object, place).(map[string]any)
+		for _, name := range slices.Sorted(maps.Keys(annotations)) {
+			path := append(place.Copy(), fieldpath.FieldNameElement(name))
+			if tools.Rewriter(path) != "" && !isApplied(path) {
+				delete(annotations, name)
+				names = append(names, name)
+			}
+		}
+
+		// A client-side apply deletes the whole map if only the last applied manifest has it.
+		if len(annotations) == 0 && !isApplied(place) {
+			metadata, _ := ownership.ValueAt(manifest.Object, place[:len(place)-1]).(map[string]any)
+			delete(metadata, "annotations")
+		}
+	}
+	return names
 }

@@ -9,6 +9,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
 // LeftOutCount says that an export lacks the replica count of a live Deployment, which a scaler manages.
@@ -24,4 +25,19 @@ func LeftOutCount(out io.Writer, scaler string, live *unstructured.Unstructured)
 func LeftOutInstance(out io.Writer, name string) {
 	fmt.Fprintf(out, "The label %s=%s is left out, and the commands below remove it, because Argo CD may prune by it. "+
 		"If other objects select by it, add it to the Application's spec.labels, and export again.\n", v1alpha1.LabelInstance, name)
+}
+
+// LeftOutAnnotations names the annotations that the manifest of a child lacks, because other programs keep updating them.
+func LeftOutAnnotations(out io.Writer, kind string, names []string) {
+	for _, name := range names {
+		fmt.Fprintf(out, "The annotation %s is left out, because another program keeps updating it. The live %s keeps it.\n", name, kind)
+	}
+}
+
+// KeepCountStep prints the command after which a client-side apply of an export keeps the replica count. Removing kubectl's
+// annotation would keep the count too, but the next apply would then remove no field.
+func KeepCountStep(out io.Writer, target shell.Target, name string) {
+	fmt.Fprintf(out, "Warning: kubectl apply of this file would scale the Deployment to one pod, because the last applied manifest has replicas. "+
+		"To prevent that, run this command while the Application still exists:\n  %s | %s\n",
+		target.Kubectl("application", "export", name), target.Kubectl("apply", "set-last-applied", "--create-annotation", "--filename=-"))
 }
