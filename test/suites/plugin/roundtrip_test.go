@@ -52,43 +52,82 @@ func liveValues(ctx context.Context) map[string]string {
 var (
 	commentLine = regexp.MustCompile(`(?m)^ *#.*$`)
 	// chosenByCluster matches the paths of the values that Kubernetes chooses, unless a manifest has them.
-	chosenByCluster = regexp.MustCompile(`(?i) clusterIP|nodePort$|/revision$`)
+	chosenByCluster = regexp.MustCompile(`(?i) clusterIP|nodePort$`)
+	// bookkeeping matches the paths of the annotations of kubectl and the Deployment controller.
+	bookkeeping = regexp.MustCompile(`kubernetes.io/(revision|last-applied-configuration)$`)
 )
 
-// expectRoundTrip imports and adopts the namespace's workloads, which were created from the manifests, and exports them. It then deletes
-// the Applications, and creates each printed file in an empty namespace. Each time, every value of the originals must be there, or a
-// message must have named its field. It returns the results of import and export, and the values that the export has led to.
-func expectRoundTrip(ctx context.Context, manifests string, afterAdoption func(context.Context)) (imported, exported result, copied map[string]string) {
-	GinkgoHelper()
-	original := liveValues(ctx)
-	maps.DeleteFunc(original, func(path, value string) bool {
-		return chosenByCluster.MatchString(path) && !strings.Contains(manifests, ": "+value)
-	})
-	expectNoSilentLoss := func(way string, printed result) map[string]string {
-		GinkgoHelper()
-		messages := printed.stderr + strings.Join(commentLine.FindAllString(printed.stdout, -1), "\n")
-		values := liveValues(ctx)
-		var lost []string
-		for path, value := range original {
-			parts := strings.Fields(path)
-			field := parts[len(parts)-1]
-			isAutoscaled := field == "replicas" && values["HorizontalPodAutoscaler "+parts[1]+" spec maxReplicas"] != ""
-			if got, exists := values[path]; isAutoscaled || (exists && got == value) {
-				continue
-			}
-			if !strings.Contains(messages, field) {
-				lost = append(lost, path+": "+value)
-			}
-		}
-		Expect(lost).To(BeEmpty(), way)
-		return values
-	}
-	createInEmptyNamespace := func(file, fileNamespace string) {
-		removeEverything(ctx) // frees the node ports
-		namespace = suite.CreateNamespace(ctx, env)
-		mustKubectl(ctx, "create", "--filename="+writeFile(strings.ReplaceAll(file, fileNamespace, namespace)))
-	}
+// losses lists the values that may be lost, by their paths as liveValues writes them. A message must still name each one.
+type losses struct{ ofImport, ofExport []string }
 
+// expectOnlyLosses compares the namespace's values with earlier ones, and returns them.
+func expectOnlyLosses(ctx context.Context, way string, earlier map[string]string, permitted []string, printed result) map[string]string {
+	GinkgoHelper()
+	messages := printed.stderr + strings.Join(commentLine.FindAllString(printed.stdout, -1), "\n")
+	values := liveValues(ctx)
+	var lost []string
+	for path, value := range earlier {
+		if got, exists := values[path]; exists && got == value {
+			continue
+		}
+		parts := strings.Fields(path)
+		isNamed := strings.Contains(messages, parts[len(parts)-1])
+		isAutoscaled := strings.HasSuffix(path, " spec replicas") && values["HorizontalPodAutoscaler "+parts[1]+" spec maxReplicas"] != ""
+		isExplained := isNamed || isAutoscaled
+		if !slices.Contains(permitted, path) || !isExplained {
+			lost = append(lost, path+": "+value)
+		}
+	}
+	slices.Sort(lost)
+	Expect(strings.Join(lost, "\n")).To(BeEmpty(), way)
+	return values
+}
+
+// chosenValues is liveValues without the values that Kubernetes has added to the manifests.
+func chosenValues(ctx context.Context, manifests string) map[string]string {
+	GinkgoHelper()
+	values := liveValues(ctx)
+	maps.DeleteFunc(values, func(path, value string) bool {
+		isAllocated := chosenByCluster.MatchString(path) && !strings.Contains(manifests, ": "+value)
+		return isAllocated || bookkeeping.MatchString(path)
+	})
+	return values
+}
+
+// createInEmptyNamespace moves the spec to a new namespace, and creates there a file that was printed for another one.
+func createInEmptyNamespace(ctx context.Context, file, fileNamespace string) {
+	GinkgoHelper()
+	removeEverything(ctx) // frees the node ports
+	namespace = suite.CreateNamespace(ctx, env)
+	mustKubectl(ctx, "create", "--filename="+writeFile(strings.ReplaceAll(file, fileNamespace, namespace)))
+}
+
+const (
+	countPath     = "Deployment web spec replicas"
+	instanceLabel = " metadata labels app.kubernetes.io/instance"
+)
+
+// corpusLosses are the marks of the tools that have deployed the typical manifests.
+var corpusLosses = losses{ofImport: []string{
+	"Deployment argocd-server metadata annotations argocd.argoproj.io/tracking-id",
+	"Deployment cert-manager metadata annotations meta.helm.sh/release-name",
+	"Deployment cert-manager metadata annotations meta.helm.sh/release-namespace",
+	"Deployment cert-manager metadata labels app.kubernetes.io/managed-by",
+	"Deployment edge metadata annotations argocd.argoproj.io/tracking-id",
+	"Deployment rel-api metadata annotations meta.helm.sh/release-name",
+	"Deployment rel-api metadata annotations meta.helm.sh/release-namespace",
+	"Deployment rel-api metadata labels app.kubernetes.io/managed-by",
+	"Service rel-api metadata labels app.kubernetes.io/managed-by",
+}}
+
+// expectRoundTrip imports and adopts the namespace's workloads, which were created from the manifests, and exports them. It then deletes
+// the Applications, and creates each printed file in an empty namespace. Each time, every value of the originals must be there, apart from
+// the permitted losses. It returns the results of import and export, and the values that the export has led to.
+func expectRoundTrip(
+	ctx context.Context, manifests string, permitted losses, afterAdoption func(context.Context),
+) (imported, exported result, copied map[string]string) {
+	GinkgoHelper()
+	original := chosenValues(ctx, manifests)
 	imported = plugin(ctx, "import", "--all", "--adopt", "--yes")
 	Expect(imported.code).To(BeZero(), imported.stderr)
 	if afterAdoption != nil {
@@ -103,14 +142,14 @@ func expectRoundTrip(ctx context.Context, manifests string, afterAdoption func(c
 		exported.stderr += r.stderr
 	}
 	mustKubectl(ctx, "delete", "appl", "--all")
-	expectNoSilentLoss("after the deletion of the Applications", exported)
+	expectOnlyLosses(ctx, "after the deletion of the Applications", original, permitted.ofExport, exported)
 
 	first := namespace
-	createInEmptyNamespace(exported.stdout, first)
-	copied = expectNoSilentLoss("from the exported file", exported)
-	createInEmptyNamespace(imported.stdout, first)
+	createInEmptyNamespace(ctx, exported.stdout, first)
+	copied = expectOnlyLosses(ctx, "from the exported file", original, permitted.ofExport, exported)
+	createInEmptyNamespace(ctx, imported.stdout, first)
 	awaitAllSynced(ctx, len(names))
-	expectNoSilentLoss("from the imported file", imported)
+	expectOnlyLosses(ctx, "from the imported file", original, permitted.ofImport, imported)
 	mustKubectl(ctx, "delete", "appl", "--all")
 	return imported, exported, copied
 }
@@ -119,7 +158,7 @@ var _ = Describe("Import, adoption and export lose no value silently", func() {
 	It("for typical manifests", func(ctx SpecContext) {
 		text := strings.Join(slices.Collect(maps.Values(manifests.All())), "\n---\n")
 		mustKubectl(ctx, "create", "--filename="+writeFile(text))
-		expectRoundTrip(ctx, text, nil)
+		expectRoundTrip(ctx, text, corpusLosses, nil)
 	})
 
 	DescribeTable("for labels that equal the operator's own,", func(ctx SpecContext, selector, instance string) {
@@ -133,7 +172,13 @@ var _ = Describe("Import, adoption and export lose no value silently", func() {
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, labels: {example.com/tier: a}, annotations: {example.com/ticket: b}},
  spec: {maxUnavailable: 1, selector: {matchLabels: %[2]s}}}`, labels, selector)
 		mustKubectl(ctx, "create", "--filename="+writeFile(text))
-		_, _, copied := expectRoundTrip(ctx, text, nil)
+		permitted := losses{ofImport: []string{
+			"PodDisruptionBudget web metadata labels example.com/tier", "PodDisruptionBudget web metadata annotations example.com/ticket",
+		}}
+		if instance == "" {
+			permitted.ofExport = []string{"Deployment web" + instanceLabel, "Service web" + instanceLabel}
+		}
+		_, _, copied := expectRoundTrip(ctx, text, permitted, nil)
 
 		Expect(copied).To(HaveKey("Service web metadata labels app.kubernetes.io/name"))
 		Expect(copied["Service web metadata labels app.kubernetes.io/instance"]).To(Equal(instance))
@@ -158,7 +203,7 @@ var _ = Describe("Import, adoption and export lose no value silently", func() {
 	}
 	DescribeTable("for a replica count", func(ctx SpecContext, s countStory) {
 		givenWrites(ctx, "deployer", s.before)
-		imported, exported, _ := expectRoundTrip(ctx, threeReplicas, s.after)
+		imported, exported, _ := expectRoundTrip(ctx, threeReplicas, losses{ofImport: []string{countPath}, ofExport: []string{countPath}}, s.after)
 		for printed, warns := range map[result]bool{imported: s.importWarns, exported: s.exportWarns} {
 			if warns {
 				Expect(warningLine.FindAllString(printed.stderr, -1)).To(ConsistOf(MatchRegexp("one pod.*replicas: 5")))
