@@ -55,7 +55,7 @@ func startResyncing(tb testing.TB, period time.Duration) resyncingOperator {
 	o.resyncPeriod = period
 	ended := make(chan error, 1)
 	go func() { ended <- runManager(tb.Context(), logr.Discard(), &rest.Config{Host: proxy.URL(), QPS: -1}, o) }()
-	tb.Cleanup(func() { g.Expect(<-ended).To(Succeed()) })
+	tb.Cleanup(func() { g.Expect(<-ended).NotTo(HaveOccurred()) })
 	return resyncingOperator{WithT: g, Environment: env, proxy: proxy}
 }
 

@@ -36,7 +36,11 @@ func keyedFields(object *unstructured.Unstructured) *fieldpath.Set {
 	if empty == nil {
 		return owned
 	}
-	all, err := typed.AsTypedUnvalidated(value.NewValueInterface(object.Object), empty.Schema(), empty.TypeRef()).ToFieldSet()
+	content, err := typed.AsTyped(value.NewValueInterface(object.Object), empty.Schema(), empty.TypeRef(), typed.AllowDuplicates)
+	if err != nil {
+		return owned
+	}
+	all, err := content.ToFieldSet()
 	if err != nil {
 		return owned
 	}
