@@ -174,3 +174,12 @@ func TestOptionsCommandListsTheGlobalFlags(t *testing.T) {
 		}
 	}
 }
+
+func TestHelpOfWaitFitsAStandardTerminal(t *testing.T) {
+	help, _, _ := runPlugin(t, "kubectl-application", "wait", "--help")
+	for line := range strings.SplitSeq(help, "\n") {
+		if len(line) > 80 {
+			t.Errorf("%d columns: %s", len(line), line)
+		}
+	}
+}

@@ -27,8 +27,11 @@ Options:
 {{end}}{{if .HasAvailableSubCommands}}
 
 "{{.CommandPath}} COMMAND --help" describes a command.{{end}}
-"{{.Root.CommandPath}} options" lists the options that choose a cluster, a namespace and a user, as in kubectl.
+"{{.Root.CommandPath}} options" lists the options for cluster, namespace and user.
 `
+
+// helpWidth is the width of a standard terminal.
+const helpWidth = 80
 
 // flagUsages formats the help of the flags. Flags with a long list of choices come last, so that they do not widen the
 // first column for the rest.
@@ -55,7 +58,7 @@ func plainUsages(flags *pflag.FlagSet) string {
 		}
 		plain.AddFlag(&shown)
 	})
-	return plain.FlagUsages()
+	return plain.FlagUsagesWrapped(helpWidth)
 }
 
 func newOptionsCommand() *cobra.Command {

@@ -15,6 +15,8 @@ var (
 	goFlag = regexp.MustCompile(`(?m)^  -(\S+)(?: (\S+))?(?:\n    )?\t(.*(?:\n    \t.*)*)`)
 	// cobraFlag matches a flag in the help of package pflag: its shorthand, name, type, value if given without one, and usage text.
 	cobraFlag = regexp.MustCompile(`(?m)^  (?:-(\w), |    )--([\w-]+)(?: ([^\s\[]+))?(?:\[=(\S+)\])?  +(.*)`)
+	// continuedUsage matches the break in a wrapped usage text, which is indented further than any flag.
+	continuedUsage = regexp.MustCompile(`\n {8,}`)
 	// flagDefault matches the default value at the end of a usage text, in the help of either package.
 	flagDefault = regexp.MustCompile(`\(default (\S+|".*")\)$`)
 	// commandList matches the list of commands in the plugin's help.
@@ -97,6 +99,7 @@ func (s surface) addGoFlags(prefix, help string) {
 // addCobraFlags adds the flags in a help text. A shorthand and each choice in a type such as "a|b" get separate entries,
 // so that adding one to a flag is not a change.
 func (s surface) addCobraFlags(prefix, help string) {
+	help = continuedUsage.ReplaceAllString(help, " ")
 	for _, match := range cobraFlag.FindAllStringSubmatch(help, -1) {
 		shorthand, name, valueType, implied := match[1], "--"+match[2], match[3], match[4]
 		if name == "--help" {

@@ -52,37 +52,31 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "wait (NAME... | -f FILE | -l SELECTOR | --all)",
 		Short: "Wait until the current generation has rolled out, or fail with the cause",
-		Long: `Wait until the pods of the current generation of each Application run, none of their containers has restarted within the last 30
-seconds, and its Service is reachable. Progress and pod failures are printed meanwhile, and a total for several Applications at the end.
+		Long: `Wait until the pods of the current generation of each Application run, none of
+their containers has restarted within the last 30 seconds, and its Service is
+reachable. Progress and pod failures are printed meanwhile.
 
 Exit codes:
   0  All Applications have rolled out.
-  1  An Application is stalled, invalid, paused, deleted or superseded by another image, its image is yielded to another field manager,
-     a missing kind or a rejected route has lasted for 30 seconds, or the timeout has passed. A rollback does not change this code.
-  2  The result is unknown, for instance because an Application does not exist or cannot be read, or because none matches.
+  1  An Application is stalled, invalid, paused, deleted or superseded by
+     another image, its image is yielded to another field manager, a missing
+     kind or a rejected route has lasted for 30 seconds, or the timeout has
+     passed. A rollback does not change this code.
+  2  The result is unknown, for instance because an Application does not exist
+     or cannot be read, or because none matches.
 
-The awaited image is the one in the file, or else the one in the spec when the command starts. A progress deadline that expired before
-the current generation is ignored.
+The awaited image is the one in the file, or else the one in the spec when the
+command starts. A progress deadline that expired before the current generation
+is ignored.
 
---rollback-on-failure rolls an Application back, without confirmation, if the pods of this release fail or time out. It never does so
-for a conflict, a route, a load balancer, a newer release, a revision that had rolled out before, or one that has rolled out and whose
-containers are not failing. It adds these rules, which --stable-for=0 turns off. "Most" means more than half of the desired replicas.
-  - The release passes once its pods have been ready, without a restart, for --stable-for. The default is a minute. A slow readiness probe
-    prolongs it, and so does a liveness probe with the termination grace period: to 90 seconds by default, and up to five minutes.
-    An eviction begins the period again.
-  - It fails at once if most pods have lost their readiness or restarted three times, if most have been unready for a minute after
-    they were ready, or at the third restart of a failing container whose pod has been ready or has displaced old pods.
-  - --timeout ends the default period with success, unless a container is failing or most pods have lost their readiness or restarted
-    twice. After two evictions the release fails too, but is not rolled back.
-  - Restored pods are watched by the same rules, and their earlier uptime counts. If they fail too, there is no second rollback.
-
-With --rollback-on-failure, the command also keeps watching when another field manager intervenes:
-  - If the Deployment is up to date, a conflict on another child fails the release only after its pods have been judged.
-  - If a tool other than kubectl or the operator has paused the Deployment, it waits until the pause ends or --timeout passes.
-  - If the Deployment is scaled to zero while no new pod is ready, because the pods cannot be created or started or keep exiting,
-    the release fails without a rollback.`,
+--rollback-on-failure watches the new pods for --stable-for. If they fail or
+time out, it rolls the Application back once, without confirmation. It never
+does so for a conflict, a route, a load balancer, a newer release, a revision
+that had rolled out before, or one that has rolled out and whose containers are
+not failing. deploy/docs/failed-releases.md has the thresholds.`,
 		Example: `  # Release, and return to the last working revision if the new pods fail
-  kubectl apply -f app.yaml && kubectl application wait -f app.yaml --rollback-on-failure
+  kubectl apply -f app.yaml &&
+    kubectl application wait -f app.yaml --rollback-on-failure
 
   # Wait for two Applications, for at most five minutes
   kubectl application wait web worker --timeout=5m
