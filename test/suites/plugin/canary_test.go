@@ -7,6 +7,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/test/support/manual"
 )
@@ -18,8 +19,10 @@ type canaryTool struct {
 	podLabels, servicePatch string
 	// selector is the field of the Service's manifest in Git, or empty.
 	selector string
-	// afterDeletion is the command for the tool's write once its object is deleted, or empty.
-	afterDeletion string
+	// beforeDeletion and afterDeletion are the commands for the tool's last writes around the deletion of its object. They may be empty.
+	beforeDeletion, afterDeletion string
+	// sectionsBack are the headings of the steps that move back.
+	sectionsBack []string
 	// movedFields are the spec's fields beside the image and the port during the move, and finalFields those after it.
 	movedFields, finalFields string
 }
@@ -28,13 +31,17 @@ var (
 	flagger = canaryTool{
 		manager: "flagger", podLabels: `{app: web-primary}`,
 		servicePatch: `--type=json --patch='[{"op": "replace", "path": "/spec/selector", "value": {"app": "web-primary"}},
-			{"op": "replace", "path": "/spec/ports/1/targetPort", "value": 9100}]'`,
+			{"op": "replace", "path": "/spec/ports/1/targetPort", "value": 9100},
+			{"op": "add", "path": "/spec/ports/-", "value": {"name": "debug", "port": 6060, "targetPort": 6060}}]'`, // by portDiscovery
+		beforeDeletion: "kubectl patch deployment/web --field-manager=flagger --patch='spec: {replicas: 0}'", // an analysis ends
+		sectionsBack:   []string{"### Stop Flagger", "### Return the Service", "### Clean up after Flagger"},
 	}
 	argoRollouts = canaryTool{
 		manager: "rollouts-controller", podLabels: `{app: web, owner: application-operator, rollouts-pod-template-hash: x}`,
 		servicePatch:  `--patch='{"spec": {"selector": {"app": "web", "owner": "application-operator", "rollouts-pod-template-hash": "x"}}}'`,
 		selector:      "selector: {app: web, owner: application-operator},",
 		afterDeletion: "kubectl patch service/web --field-manager=rollouts-controller --patch='spec: {selector: {rollouts-pod-template-hash: null}}'",
+		sectionsBack:  []string{"### Stop Argo Rollouts", "### Return the Service"},
 		movedFields:   ", replicas: 3", finalFields: ", replicas: 0",
 	}
 )
@@ -65,8 +72,9 @@ func (t canaryTool) takeOver(ctx context.Context) {
 var _ = DescribeTable("The manual moves an exposed Application to a canary tool and back, and its Service keeps its address", withControllers,
 	func(ctx context.Context, tool canaryTool) {
 		const (
-			detached      = "port: 8080, additionalPorts: [{name: metrics, port: 9100}]"
-			exposed       = "port: 8080, additionalPorts: [{name: metrics, port: 9100, servicePort: 9100}], servicePort: 80, expose: NodePort, replicas: 3"
+			detached = "port: 8080, additionalPorts: [{name: metrics, port: 9100}, {name: debug, port: 6060}]"
+			exposed  = "port: 8080, additionalPorts: [{name: metrics, port: 9100, servicePort: 9100}, {name: debug, port: 6060}], " +
+				"servicePort: 80, expose: NodePort, replicas: 3"
 			readService   = "kubectl get service/web --output=jsonpath='{.metadata.uid} {.spec.clusterIP} {.spec.ports[0].nodePort}'"
 			readEndpoints = "kubectl get endpointslices --selector=kubernetes.io/service-name=web " +
 				"--output=go-template='{{range .items}}{{range .endpoints}}{{if .conditions.ready}}{{.targetRef.name}} {{end}}{{end}}{{end}}'"
@@ -81,12 +89,13 @@ var _ = DescribeTable("The manual moves an exposed Application to a canary tool 
 			GinkgoHelper()
 			steps, err := manual.Scripts("deploy/docs/canary-tools.md", heading)
 			Expect(err).NotTo(HaveOccurred())
-			names := strings.NewReplacer("app.yaml", writeFile("---\n"+manifest("{"+spec+"}")), "canary/web", "configmap/tool")
+			file := writeFile("---\n" + manifest("{"+spec+"}"))
+			names := strings.NewReplacer("app.yaml", file, "canary/web", "configmap/tool", "rollout/web", "configmap/tool")
 			for _, step := range steps {
-				runHere(ctx, names.Replace(step))
-				if strings.Contains(step, "delete canary/web") {
-					runHere(ctx, tool.afterDeletion)
+				if strings.HasPrefix(step, "kubectl delete") {
+					step = strings.Join([]string{tool.beforeDeletion, step, tool.afterDeletion}, "\n")
 				}
+				runHere(ctx, names.Replace(step))
 				Expect(runHere(ctx, readService)).To(Equal(service), step)
 				Eventually(servingPods).ShouldNot(BeEmpty(), step)
 			}
@@ -103,7 +112,12 @@ var _ = DescribeTable("The manual moves an exposed Application to a canary tool 
 		Eventually(servingPods).Should(ConsistOf(HavePrefix("tool-")))
 
 		By("moving back, and releasing other ports and another count")
-		follow("## Move back", "image: shop:2, "+exposed)
+		follow(tool.sectionsBack[0], "")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)), "the pods that get the traffic must keep running")
+		for _, section := range tool.sectionsBack[1:] {
+			follow(section, "image: shop:2, "+exposed)
+		}
+		Eventually(ctx, theService).Should(HaveField("Spec.Ports", HaveLen(2)), "the private port must not stay published")
 		runHere(ctx, "kubectl delete replicaset/tool")
 		applyFile(ctx, clientSide, `{image: shop:3, port: 9090, portName: http, servicePort: 80, expose: NodePort, replicas: 2,
 			additionalPorts: [{name: stats, port: 9200, servicePort: 9100}]}`)
@@ -115,3 +129,22 @@ var _ = DescribeTable("The manual moves an exposed Application to a canary tool 
 	Entry("with Flagger's writes", flagger),
 	Entry("with the writes of Argo Rollouts", argoRollouts),
 )
+
+var _ = It("The manual's Canary describes the Service that the operator creates, and publishes no other port", func(ctx SpecContext) {
+	text, err := manual.Manifest("deploy/docs/canary-tools.md", "### Flagger")
+	Expect(err).NotTo(HaveOccurred())
+	type canaryService struct {
+		Name, PortName, TargetPort string
+		Port                       int32
+		PortDiscovery              bool
+	}
+	var canary struct {
+		Spec struct{ Service canaryService }
+	}
+	Expect(yaml.Unmarshal([]byte(text), &canary)).To(Succeed())
+
+	givenSynced(ctx, "{image: shop:1, port: 8080, servicePort: 80, expose: ClusterIP}")
+	service := theService(ctx)
+	port := service.Spec.Ports[0]
+	Expect(canary.Spec.Service).To(Equal(canaryService{Name: service.Name, Port: port.Port, PortName: port.Name, TargetPort: port.TargetPort.String()}))
+})

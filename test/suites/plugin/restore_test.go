@@ -126,6 +126,18 @@ var _ = Describe("A restore by Velero while the operator runs", withControllers,
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
 	})
 
+	It("over live objects keeps the restored hotfix, and the next release goes out after the manual's steps", func(ctx SpecContext) {
+		givenSynced(ctx, "{image: a:1}")
+		edit(ctx, "velero-server", theDeployment(ctx), containerPatch("image: a:2"))
+		awaitConflicts(ctx)
+		for _, step := range stepsOf("## A restore over live objects") {
+			Expect(paste(ctx, step).code).To(BeZero(), step)
+		}
+		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+		Expect(theContainer(ctx).Image).To(Equal("a:2"))
+		expectNextRelease(ctx, "")
+	})
+
 	It("of the Application alone creates its children once the user has run the command in the status", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: a:1, "+exposed+"}")
 		backUpAndMove(ctx).restore(ctx, "Application")
