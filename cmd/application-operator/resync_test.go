@@ -146,7 +146,6 @@ func TestChildrenKeepTheLongResyncPeriod(t *testing.T) {
 func BenchmarkResync(b *testing.B) {
 	const count = 1000
 	o := startResyncing(b, 5*time.Second)
-	o.SetDefaultEventuallyPollingInterval(500 * time.Millisecond)
 	b.Chdir("../..")
 	for i := range count {
 		app, err := workload.Typical(metav1.NamespaceDefault, fmt.Sprint("web-", i))
@@ -156,12 +155,13 @@ func BenchmarkResync(b *testing.B) {
 	for i := range count {
 		o.awaitReason(b.Context(), fmt.Sprint("web-", i), v1alpha1.ReasonSynced)
 	}
+	o.SetDefaultEventuallyPollingInterval(5 * time.Second) // each poll lists all Applications
 	o.awaitReconciles(2 * count)
 
 	const cpu = "process_cpu_seconds_total"
 	for b.Loop() {
 		seconds, reconciles := o.metric(cpu), o.reconciles()
-		o.awaitReconciles(count)
-		b.Logf("%.2f CPU seconds for %.0f reconciles", o.metric(cpu)-seconds, o.reconciles()-reconciles)
+		o.awaitReconciles(3 * count)
+		b.Logf("%.2f CPU seconds for a resync", count*(o.metric(cpu)-seconds)/(o.reconciles()-reconciles))
 	}
 }
