@@ -104,9 +104,10 @@ func hasCount(replicas int) types.GomegaMatcher {
 }
 
 var (
-	commentBreak = regexp.MustCompile(`\n *# `)
-	warningLine  = regexp.MustCompile(`(?m)^Warning: .*$`)
-	imageLine    = regexp.MustCompile(`(?m)^  image: .*$`)
+	commentBreak    = regexp.MustCompile(`\n *# `)
+	selectorComment = regexp.MustCompile(`(?m)^  # In a renamed copy.*\n`)
+	warningLine     = regexp.MustCompile(`(?m)^Warning: .*$`)
+	imageLine       = regexp.MustCompile(`(?m)^  image: .*$`)
 )
 
 // releaseFile applies an imported file with a new tag. The Deployment must get the tag, and have this replica count.
@@ -143,7 +144,8 @@ var _ = Describe("An import beside another tool", func() {
 
 		adopted := pluginWithInput(ctx, "y\n", "import", source, "--adopt")
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
-		Expect(commentBreak.ReplaceAllString(adopted.stdout, " ")).To(s.file)
+		file := selectorComment.ReplaceAllString(adopted.stdout, "")
+		Expect(commentBreak.ReplaceAllString(file, " ")).To(s.file)
 		beforeQuestion, _, _ := strings.Cut(adopted.stderr, "Proceed?")
 		var warnings []types.GomegaMatcher
 		if s.warning != "" {

@@ -80,8 +80,8 @@ func TestGeneralAdviceIsPrintedOnceOnStandardError(t *testing.T) {
 			t.Errorf("want four lines, and %q once:\n%s", advice, stderr)
 		}
 	}
-	if strings.Count(stdout, "#") != 1 || !strings.Contains(stdout, "  name: web\nspec:\n  # Container migrate has the same image") {
-		t.Errorf("want one comment, about the init container of web:\n%s", stdout)
+	if strings.Count(stdout, "#") != 3 || !strings.Contains(stdout, "  name: web\nspec:\n  # Container migrate has the same image") {
+		t.Errorf("want a comment on each selector, and one on the init container of web:\n%s", stdout)
 	}
 }
 

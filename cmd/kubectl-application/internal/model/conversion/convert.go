@@ -107,7 +107,7 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 		c.noteRepeatedPorts(app)
 		c.noteRepeatedImage(app)
 		if app.Spec.Selector != nil {
-			c.note("selector", "In a renamed copy, change or remove each selector and its pod labels, or both workloads share their traffic.")
+			c.note("selector", "In a renamed copy, change or remove each selector and its pod labels, or the two share their traffic.")
 		}
 	}
 	generated, err := generatedNameNotes(app)
