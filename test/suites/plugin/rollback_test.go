@@ -287,7 +287,7 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 	})
 
 	It("previews the revision that still has pods, and writes only after confirmation", func(ctx SpecContext) {
-		applySpec(ctx, "{image: 'a:1', env: [{name: TOKEN, value: secret}]}")
+		applySpec(ctx, "{image: 'a:1', env: [{name: TOKEN, value: hunter2}]}")
 		awaitRollout(ctx)
 		nothing := plugin(ctx, "rollback", "web")
 		Expect(nothing.code).To(Equal(1))
@@ -299,7 +299,7 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 		r := plugin(ctx, "rollback", "web", "--dry-run=server", "--redact")
 		Expect(r.code).To(BeZero())
 		Expect(r.stdout).To(And(ContainSubstring("to revision 1"), ContainSubstring(".spec.port: 80 -> none"),
-			ContainSubstring("TOKEN"), Not(ContainSubstring("secret"))))
+			ContainSubstring("TOKEN"), Not(ContainSubstring("hunter2"))))
 		Expect(r.stderr).To(ContainSubstring("Flux tracks Application web"))
 		Expect(succeeds(ctx, "rollback", "web", "--to-revision=2", "--dry-run=client")).To(ContainSubstring(unpullableImage + ":2"))
 		Expect(plugin(ctx, "rollback", "web", "--to-revision=9").stderr).To(ContainSubstring("kubectl rollout history deployment/web"))
