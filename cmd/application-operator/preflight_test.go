@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-logr/logr/testr"
 	"github.com/google/go-cmp/cmp"
+	"go.uber.org/zap/zapcore"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -72,7 +73,7 @@ func TestRunFailsWithAOneLineError(t *testing.T) {
 	check := func(name, kubeconfig string, contains []string) {
 		t.Helper()
 		var stdout, stderr bytes.Buffer
-		if code := run(t.Context(), []string{"--kubeconfig", kubeconfig}, &stdout, &stderr); code != 1 {
+		if code := run(t.Context(), []string{"--kubeconfig", kubeconfig}, &stdout, locked(&stderr)); code != 1 {
 			t.Errorf("%s: exit code %d, want 1", name, code)
 		}
 		checkOneLine(t, name, stderr.String(), append(contains, "application-operator: "))
@@ -95,13 +96,16 @@ func TestRunWaitsForTheAPIServer(t *testing.T) {
 	for _, c := range []struct{ name, server, contains string }{{"unavailable server", unavailable.URL, "etcd is down"}, {"no server", gone.URL, "refused"}} {
 		ctx, cancel := context.WithCancel(t.Context())
 		stderr := &triggerBuffer{words: "is unavailable", end: cancel}
-		if code := run(ctx, []string{"--kubeconfig", kubeconfig(t, c.server)}, io.Discard, stderr); code != 0 || ctx.Err() == nil {
+		if code := run(ctx, []string{"--kubeconfig", kubeconfig(t, c.server)}, io.Discard, locked(stderr)); code != 0 || ctx.Err() == nil {
 			t.Errorf("%s: exit code %d before it was asked to stop", c.name, code)
 		}
 		cancel()
 		checkOneLine(t, c.name, stderr.String(), []string{c.contains})
 	}
 }
+
+// locked makes an output safe for concurrent use. The global loggers keep the output of run, so later tests write to it too.
+func locked(output io.Writer) io.Writer { return zapcore.Lock(zapcore.AddSync(output)) }
 
 // triggerBuffer is a buffer that calls end once its content contains words.
 type triggerBuffer struct {
