@@ -41,35 +41,34 @@ func (c *checker) suggest(parent fieldpath.Path, name string, t *smdschema.Map) 
 
 // find returns the shortest path to a field of this name that is nested in the fields of a type.
 func (c *checker) find(name string, t *smdschema.Map, searchesLists bool) (string, bool) {
-	type place struct {
-		path string
-		t    *smdschema.Map
-	}
-	places := []place{{t: t}}
-	for range maxNesting {
-		var inside []place
-		for _, p := range places {
-			for i := range p.t.Fields {
-				field := &p.t.Fields[i]
-				if p.path == "" && field.Name == "status" {
-					continue // users do not set the status
-				}
-				path := strings.TrimPrefix(p.path+"."+field.Name, ".")
-				atom, _ := c.schema.Resolve(field.Type)
-				if atom.List != nil && searchesLists {
-					atom, _ = c.schema.Resolve(atom.List.ElementType)
-					path += "[]"
-				}
-				if atom.Map == nil {
-					continue
-				}
-				if _, found := atom.Map.FindField(name); found {
-					return path + "." + name, true
-				}
-				inside = append(inside, place{path: path, t: atom.Map})
-			}
+	for depth := 1; depth <= maxNesting; depth++ {
+		if path, found := c.findAt(depth, name, t, searchesLists); found {
+			return path, true
 		}
-		places = inside
+	}
+	return "", false
+}
+
+// findAt is like find for one level of nesting. It builds a path only for a match, because a spec can have many unknown fields.
+func (c *checker) findAt(depth int, name string, t *smdschema.Map, searchesLists bool) (string, bool) {
+	if depth == 0 {
+		_, found := t.FindField(name)
+		return name, found
+	}
+	for i := range t.Fields {
+		field := &t.Fields[i]
+		separator := "."
+		atom, _ := c.schema.Resolve(field.Type)
+		if atom.List != nil && searchesLists {
+			atom, _ = c.schema.Resolve(atom.List.ElementType)
+			separator = "[]."
+		}
+		if atom.Map == nil || field.Name == "status" { // users do not set the status
+			continue
+		}
+		if rest, found := c.findAt(depth-1, name, atom.Map, searchesLists); found {
+			return field.Name + separator + rest, true
+		}
 	}
 	return "", false
 }
