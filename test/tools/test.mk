@@ -29,13 +29,15 @@ test test-slow test-unit test-stories test-programs test-example test-envtest te
 
 # Go processes that run at the same time each compile whatever the build cache lacks. So before their parallel jobs, both test
 # targets compile the code that the jobs share: `go list -export` compiles without linking. The operator with the race detector
-# is built with the flags and at the path of test/support/harness, which then finds it up to date.
+# is built with the flags and at the path of test/support/harness, which then finds it up to date. The install and upgrade
+# suites share Helm.
 .PHONY: test-build-core test-build
 test-build-core: | $(TOOLS)/ginkgo
 	@echo 'compiling the operator, the plugin and the test helpers'
 	@$(GO) list -export ./cmd/... ./test/support/... >/dev/null
 test-build: test-build-core
 	$(strip $(call with-c,$(RACE)) $(GO) build -ldflags='-s -w' $(RACE) -o $(BIN)/test/application-operator ./cmd/application-operator)
+	$(GO) -C test/suites/gitops tool -n helm >/dev/null
 
 # Unit tests
 
