@@ -5,6 +5,7 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+# No job uses the cache of setup-go. It has the same key as in CI, and the quickest job would save a nearly empty one.
 jobs:
   make:
     name: make ${{ matrix.arguments }}
@@ -32,15 +33,15 @@ jobs:
         - test-conflicts
         - test-oracle TEST_FLAGS=-timeout=5h
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       with:
         fetch-depth: 0 # versions come from tags
         persist-credentials: false
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
       with:
         go-version: 1.26.x
         check-latest: true
-        cache-dependency-path: "**/go.sum"
+        cache: false
     # The tests time out before the job does, so that they print where they were.
     - run: make $ARGUMENTS TEST_TIMEOUT=5h SUITE_FLAGS=--timeout=5h
       env:
@@ -50,29 +51,29 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       with:
         persist-credentials: false
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
       with:
         go-version: stable
         check-latest: true
-        cache-dependency-path: "**/go.sum"
+        cache: false
     - run: make demo test
   plain-go-test:
     name: go test ./... on the downloaded Kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       with:
         persist-credentials: false
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
       with:
         go-version: 1.26.x
         check-latest: true
-        cache-dependency-path: "**/go.sum"
-    - uses: mamba-org/setup-micromamba@v3
+        cache: false
+    - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       with:
         init-shell: none
     - run: make test
@@ -83,13 +84,13 @@ jobs:
     runs-on: macos-latest
     timeout-minutes: 120
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       with:
         persist-credentials: false
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
       with:
         go-version: 1.26.x
         check-latest: true
-        cache-dependency-path: "**/go.sum"
+        cache: false
     - run: make demo
     - run: make test
