@@ -60,7 +60,7 @@ func check(out io.Writer, list string, recorded, current surface, record bool) e
 // tree is a source tree and the binaries that were built from it.
 type tree struct{ root, bin string }
 
-// surface derives the entries of the tree. It uses the recorded entries to find plugin commands that the help hides.
+// surface derives the entries of the tree. It uses the recorded entries to find commands and targets that the help hides.
 func (t tree) surface(recorded surface) (surface, error) {
 	s := surface{}
 	return s, errors.Join(
@@ -73,7 +73,7 @@ func (t tree) surface(recorded surface) (surface, error) {
 		t.alerts(s),
 		t.chartValues(s),
 		t.kustomizePaths(s),
-		t.makeTargets(s),
+		t.makeTargets(s, recorded),
 	)
 }
 

@@ -188,13 +188,14 @@ func TestAPISurfaceEntriesAreReadFromSourceFiles(t *testing.T) {
 			"controllers/a.go":      `package a; var used = []string{a.ReasonUsed, a.ConditionReady, a.PhaseFailed}`,
 			"controllers/a_test.go": `package a; var tested = a.ReasonUnused`,
 		}, surface{"reason Used": "", "reason FieldTaken": "", "condition Ready": "", "phase Failed": ""}},
-		{"make targets", tree.makeTargets, map[string]string{
+		{"make targets", makeTargets, map[string]string{
 			"Makefile": ".PHONY: gone\ncomma := ,\nflags:=x\ngone: export A = 1\nbuild: ## DEBUG=1 keeps symbols\nverify-crd: $(CRDS:%=crd-%)\n\techo a: b\n",
 		}, surface{"make-target build": "", "make-target verify-crd": ""}},
-		{"make targets count only in included files", tree.makeTargets, map[string]string{
-			"Makefile": "include a.mk tools/b.mk # comment\n# include c.mk\nbuild:\n",
-			"a.mk":     "lint:\n", "tools/b.mk": "fuzz:\n", "c.mk": "gone:\n",
+		{"make targets count only in included files", makeTargets, map[string]string{
+			"Makefile": "include a.mk tools/b.mk # comment\n# include c.mk\nbuild: ## a\n",
+			"a.mk":     "lint: ## a\n", "tools/b.mk": "fuzz: ## a\n", "c.mk": "gone: ## a\n",
 		}, surface{"make-target build": "", "make-target lint": "", "make-target fuzz": ""}},
+		{"a new make target without help is internal", makeTargets, map[string]string{"Makefile": "core-unit: # a job\n"}, surface{}},
 		{"kustomize paths", tree.kustomizePaths, map[string]string{
 			"deploy/default/kustomization.yaml": "resources: []", "deploy/components/a/kustomization.yaml": "kind: Component", "deploy/b/c.yaml": "",
 		}, surface{"kustomize-path deploy/default": "Kustomization", "kustomize-path deploy/components/a": "Component"}},
@@ -219,4 +220,9 @@ func TestAPISurfaceEntriesAreReadFromSourceFiles(t *testing.T) {
 			expectSurface(t, got, c.want)
 		})
 	}
+}
+
+// makeTargets adds the make targets of a tree in which only verify-crd is recorded.
+func makeTargets(t tree, s surface) error {
+	return t.makeTargets(s, surface{"make-target verify-crd": ""})
 }

@@ -51,8 +51,9 @@ func (t tree) alerts(s surface) error {
 	return t.addMatches(s, "alert", "deploy/components/monitoring/prometheus_rule.yaml", alertName)
 }
 
-// makeTargets adds the targets of the Makefile and of the files that it includes.
-func (t tree) makeTargets(s surface) error {
+// makeTargets adds the targets of the Makefile and of the files that it includes, if `make help` lists them or they
+// are already recorded.
+func (t tree) makeTargets(s, recorded surface) error {
 	content, err := os.ReadFile(t.path("Makefile"))
 	if err != nil {
 		return err
@@ -62,8 +63,16 @@ func (t tree) makeTargets(s surface) error {
 		files = append(files, strings.Fields(match[1])...)
 	}
 	for _, file := range files {
-		if err := t.addMatches(s, "make-target", file, makeRule); err != nil {
+		rules, err := os.ReadFile(t.path(file))
+		if err != nil {
 			return err
+		}
+		for _, match := range makeRule.FindAllStringSubmatch(string(rules), -1) {
+			entry := "make-target " + match[1]
+			_, isRecorded := recorded[entry]
+			if isRecorded || strings.Contains(match[0], "## ") {
+				s[entry] = ""
+			}
 		}
 	}
 	return nil
