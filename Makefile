@@ -50,14 +50,13 @@ clean: ## Remove all build output; stop a running cluster first
 ##@ Test
 
 .PHONY: test
-test: assets ## Run the core tests: short unit tests, test/envtest, the example, and the suites' specs with the label core
-	@$(GO) build -o $(TOOLS)/parts ./test/tools/dev/parts && \
-		exec $(TOOLS)/parts --make='$(MAKE)' --jobs=5 --first=test-build-core $(chosen-assets) $(core-stories) core-unit core-envtest
+test: assets $(TOOLS)/parts ## Run the core tests: short unit tests, test/envtest, the example, and the suites' specs with the label core
+	@exec $(TOOLS)/parts --make='$(MAKE)' --jobs=5 --first=test-build-core $(chosen-assets) $(core-stories) core-unit core-envtest
 	@echo '$(left-out)'
 
 .PHONY: test-slow
-test-slow: controlplane $(TOOLS)/ginkgo test-build ## Run all tests that `make test` leaves out, on bin/controlplane and with the race detector
-	@$(MAKE) --jobs=4 --keep-going KUBEBUILDER_ASSETS='$(BIN)/controlplane' slow-unit slow-programs $(slow-stories)
+test-slow: controlplane $(TOOLS)/parts ## Run all tests that `make test` leaves out, on bin/controlplane and with the race detector
+	@exec $(TOOLS)/parts --make='$(MAKE)' --jobs=5 --first=test-build KUBEBUILDER_ASSETS='$(BIN)/controlplane' $(slow-jobs)
 
 .PHONY: test-unit
 test-unit: ## Run the tests that need no API server; PKG=./controllers/... selects packages

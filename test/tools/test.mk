@@ -35,9 +35,8 @@ test test-slow test-unit test-stories test-programs test-example test-envtest te
 test-build-core: | $(TOOLS)/ginkgo
 	@echo 'compiling the operator, the plugin and the test helpers'
 	@$(GO) list -export ./cmd/... ./test/support/... >/dev/null
-test-build: test-build-core
+test-build: test-build-core $(TOOLS)/helm
 	$(strip $(call with-c,$(RACE)) $(GO) build -ldflags='-s -w' $(RACE) -o $(BIN)/test/application-operator ./cmd/application-operator)
-	$(GO) -C test/suites/gitops tool -n helm >/dev/null
 
 # Unit tests
 
@@ -95,20 +94,21 @@ $(SUITES:%=story-%): story-%: $(ASSETS) $(TOOLS)/ginkgo
 # changes, including the control plane. The separate modules are linked like the suites, and always run. So does the oracle,
 # which is verbose so that it reports a program that passed only at a later attempt.
 PROGRAM_MODULES := $(filter-out . $(EXAMPLE) $(UNIT_MODULES),$(CODE))
-# $(call program-tests,EXCEPTIONS) runs them, except for the packages that match one of the regular expressions.
-define program-tests
-	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/$(call any-of,$(SUITES:%=test/suites/%) test/suites/oracle $(UNIT_TOOLS) $(1))$$'))
-	$(call go-test,,-count=1 -v ./test/suites/oracle)
-	@for module in $(PROGRAM_MODULES); do for package in $(call tested-packages,$$module); do \
-		name=$${package##*/} && echo "testing $$package" && $(GO) -C "$$package" test -c $(BUILD_TESTS) -o "$$name.test" . && \
-		(cd "$$package" && "./$$name.test" -test.timeout=$(TEST_TIMEOUT)) || exit; \
-	done; done
-endef
+module-jobs := $(addprefix program-,$(notdir $(PROGRAM_MODULES)))
+program-jobs := $(module-jobs) program-oracle program-tools
 
-.PHONY: test-programs
-test-programs: $(ASSETS)
-	@$(MAKE) KUBEBUILDER_ASSETS='$(KUBEBUILDER_ASSETS)' test-example
-	$(call program-tests)
+.PHONY: test-programs $(program-jobs)
+test-programs: $(ASSETS) ## Run the tests in test that are not in STORIES: the oracle, gitops, browser, monitoring, envtest and the tools; and the example
+	@$(MAKE) --keep-going KUBEBUILDER_ASSETS='$(KUBEBUILDER_ASSETS)' core-envtest $(program-jobs)
+program-tools:
+	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/$(call any-of,$(SUITES:%=test/suites/%) test/suites/oracle test/envtest(/.*)? $(UNIT_TOOLS))$$'))
+program-oracle:
+	$(call go-test,,-count=1 -v ./test/suites/oracle)
+$(module-jobs): program-%:
+	@failed=; for package in $(call tested-packages,$(filter %/$*,$(PROGRAM_MODULES))); do \
+		name=$${package##*/} && echo "testing $$package" && $(GO) -C "$$package" test -c $(BUILD_TESTS) -o "$$name.test" . && \
+		(cd "$$package" && "./$$name.test" -test.timeout=$(TEST_TIMEOUT)) || failed=yes; \
+	done; [ -z "$$failed" ]
 
 # Tests a copy of the example operator outside the checkout, with only its replace directive changed.
 .PHONY: test-example
@@ -130,6 +130,8 @@ names-stories := $(filter-out file,$(origin STORIES))
 # The core specs are few, so a second control plane for each suite would cost more than it saves.
 core-stories = $(if $(names-stories),$(STORIES:%=story-%),PART=core $(if $(filter file,$(origin SUITE_PROCS)),SUITE_PROCS=1) $(CORE_SUITES:%=story-%))
 slow-stories = $(if $(names-stories),,PART=slow) $(STORIES:%=story-%)
+# The suites start first, because they mostly wait. The jobs that mostly compile then keep the cores busy until the end.
+slow-jobs = $(slow-stories) slow-unit $(program-jobs)
 ifeq ($(PART),core)
 label-filter := --label-filter=core --silence-skips
 else ifeq ($(PART),slow)
@@ -150,8 +152,7 @@ slow-unit:
 	$(call race-tests)
 	$(call go-test,,$(shortened:%=./%))
 	$(unit-module-tests)
-slow-programs:
-	$(call program-tests,test/envtest(/.*)?)
+slow-programs: $(program-jobs)
 
 ##@ Long tests and benchmarks
 
@@ -172,10 +173,10 @@ test-conflicts: $(ASSETS) ## Compare the plugin's predictions with CONFLICTS_SEE
 # tested against the API server of bin/controlplane.
 MINORS ?= 1.34 1.35 1.36 1.38
 .PHONY: test-matrix
-test-matrix: controlplane $(TOOLS)/ginkgo ## Run the e2e, integration and plugin suites on each Kubernetes version in MINORS; takes half an hour for each
+test-matrix: controlplane $(TOOLS)/ginkgo ## Run test/envtest and the e2e, integration and plugin suites on each Kubernetes version in MINORS; takes half an hour for each
 	@failed=; for minor in $(MINORS); do \
 		assets=$$(GO=$(GO) test/tools/dev/controlplane/minor.sh $$minor) && \
-			$(MAKE) --jobs=2 --keep-going test-stories KUBEBUILDER_ASSETS=$$assets STORIES='e2e integration plugin' && \
+			$(MAKE) --jobs=2 --keep-going test-envtest test-stories KUBEBUILDER_ASSETS=$$assets STORIES='e2e integration plugin' && \
 			mkdir -p $$assets/client && ln -sf ../kubectl $$assets/client && \
 			$(MAKE) test-stories KUBEBUILDER_ASSETS=$$assets/client STORIES=plugin || failed="$$failed $$minor"; \
 	done; [ -z "$$failed" ] || { echo "failed on Kubernetes$$failed" >&2; exit 1; }
@@ -204,7 +205,8 @@ bench: $(TOOLS)/bench $(ASSETS) ## Compare the resource usage of the operator wi
 bench-ssa: $(ASSETS) ## Compare the requests and CPU of applyconfigs/ssa with Flux's library and a plain apply
 	$(GO) -C test/suites/gitops test $(BUILD_TESTS) -run='^$$' -bench=. -benchtime=500x $(TEST_FLAGS) ./ssabench
 
+# Deprecated: use test-stories and test-programs, which this runs.
 .PHONY: test-suites
-test-suites: $(ASSETS) ## Deprecated: use test-stories and test-programs, which this runs
+test-suites: $(ASSETS)
 	@echo 'Warning: test-suites is deprecated; use make test-stories test-programs' >&2
 	@$(MAKE) --keep-going test-stories test-programs

@@ -1,9 +1,11 @@
 # Rules that build the tools into bin/tools.
 
-# Tools of the pinned modules. `go tool` keeps each binary in Go's build cache, which all clones share.
+# $(call install-tool,MODULE) builds the tool directive of a module that has the target's name. `go tool` would ignore -trimpath
+# and -gcflags, and so compile the packages that a tool shares with the operator a second time.
 define install-tool
 	@echo "building $(@F)"
-	@mkdir -p $(@D) && binary=$$($(GO) -C $(1) tool -n $(@F)) && cp "$$binary" $@
+	@package=$$($(GO) -C $(1) list -find tool | grep -E '/$(@F)(/v[0-9]+)?$$') && \
+		$(GO) -C $(1) build -ldflags='-s -w' -o $@ "$$package" && touch $@
 endef
 
 tools-inputs := test/tools/pinned/go.mod test/tools/pinned/go.sum
@@ -19,6 +21,10 @@ $(TOOLS)/golangci-lint: test/tools/pinned/lint/go.mod test/tools/pinned/lint/go.
 	$(call install-tool,test/tools/pinned/lint)
 $(TOOLS)/actionlint $(TOOLS)/govulncheck: $(TOOLS)/%: test/tools/pinned/%/go.mod test/tools/pinned/%/go.sum
 	$(call install-tool,test/tools/pinned/$*)
+
+# The install and upgrade suites run Helm.
+$(TOOLS)/helm: test/suites/gitops/go.mod test/suites/gitops/go.sum
+	$(call install-tool,test/suites/gitops)
 
 # Tools of the root module. The binary is touched so that it is newer than its inputs even if Go had nothing to rebuild.
 build-tool = @$(GO) build -o $@ ./$(1) && touch $@
@@ -48,3 +54,7 @@ $(TOOLS)/image:
 .PHONY: $(TOOLS)/ginkgo
 $(TOOLS)/ginkgo:
 	@$(GO) build -o $@ github.com/onsi/ginkgo/v2/ginkgo
+
+.PHONY: $(TOOLS)/parts
+$(TOOLS)/parts:
+	@$(GO) build -o $@ ./test/tools/dev/parts

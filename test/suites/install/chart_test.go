@@ -106,8 +106,9 @@ func chartSpecs(s *site) {
 	})
 
 	It("can be installed, upgraded, replaced by kustomize and back, and uninstalled", func(ctx SpecContext) {
-		commands, upgrade := section("With Helm"), strings.TrimSpace(section("Upgrade with Helm")[0])
-		Expect(s.run(ctx, strings.TrimSpace(commands[0])+podValues)).To(Succeed())
+		commands := section("deploy/docs/install.md", "## With Helm")
+		upgrade := section("deploy/docs/upgrade.md", "## Upgrade with Helm")[0]
+		Expect(s.run(ctx, commands[0]+podValues)).To(Succeed())
 		expectPodValues(s.operator(ctx))
 		s.startWithApplications(ctx)
 		before, installed := s.children(ctx), s.operator(ctx)
@@ -123,13 +124,13 @@ func chartSpecs(s *site) {
 		Expect(s.run(ctx, "! helm status application-operator --namespace "+harness.OperatorNamespace)).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 		By("moving back to Helm")
-		Expect(s.run(ctx, strings.TrimSpace(commands[0])+" --take-ownership --force-conflicts")).To(Succeed())
+		Expect(s.run(ctx, commands[0]+" --take-ownership --force-conflicts")).To(Succeed())
 		Expect(s.run(ctx, upgrade+" --set replicas=3 --force-conflicts")).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 		Expect(s.operator(ctx).UID).To(Equal(installed.UID))
 
 		By("uninstalling")
-		Expect(s.run(ctx, section("Uninstall with Helm")[0])).To(Succeed())
+		Expect(s.run(ctx, section(uninstallPage, "## Uninstall with Helm")[0])).To(Succeed())
 		Expect(s.run(ctx, "kubectl wait --for=delete deployment/application-operator --timeout=5m --namespace "+harness.OperatorNamespace)).To(Succeed())
 		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-delete --namespace shop")).To(Succeed())
 		Expect(s.children(ctx)).To(Equal(before))

@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -19,6 +18,7 @@ import (
 
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/manual"
 )
 
 // site is a separate cluster, with all controllers, on which the manual's commands run. They delete the CRD, which the
@@ -36,6 +36,8 @@ const (
 	onSite = "site"
 )
 
+const uninstallPage = "deploy/docs/uninstall.md"
+
 // These specs take longest, so their priority makes them start first.
 var _ = Describe("With the manual's commands,", Ordered, Label(onSite), SpecPriority(1), func() {
 	var s site
@@ -49,7 +51,8 @@ var _ = Describe("With the manual's commands,", Ordered, Label(onSite), SpecPrio
 			[]byte("image: {repository: registry.example/application-operator, tag: v0.2.0}"), 0o600)).To(Succeed())
 		plugin, err := harness.BuildPlugin(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		helm := strings.TrimSpace(runGo(ctx, "-C", "test/suites/gitops", "tool", "-n", "helm"))
+		helm, err := harness.BuildHelm(ctx)
+		Expect(err).NotTo(HaveOccurred())
 		kubectl, err := cluster.KubectlPath()
 		Expect(err).NotTo(HaveOccurred())
 		s.path = strings.Join([]string{filepath.Dir(plugin), filepath.Dir(helm), filepath.Dir(kubectl), os.Getenv("PATH")},
@@ -89,16 +92,6 @@ func (s *site) stopCluster() {
 	stopped := s.Stop()
 	s.Environment = nil
 	Expect(stopped).NotTo(HaveOccurred())
-}
-
-// runGo runs the go command at the root of the repository, and returns its standard output.
-func runGo(ctx context.Context, args ...string) string {
-	GinkgoHelper()
-	command := exec.CommandContext(ctx, "go", args...)
-	command.Dir, command.Stderr = filepath.Join("..", "..", ".."), GinkgoWriter
-	output, err := command.Output()
-	Expect(err).NotTo(HaveOccurred())
-	return string(output)
 }
 
 // run runs shell commands against the site, as if a user had pasted them at the root of the repository.
@@ -161,16 +154,10 @@ func (s *site) expectGone(ctx context.Context, kept map[string][]types.UID) {
 	Expect(s.run(ctx, `test -z "$(kubectl get deployments,services --namespace shop --output jsonpath='{.items[*].metadata.ownerReferences}')"`)).To(Succeed())
 }
 
-// section returns the sh code blocks of the manual's section with the given title, excluding its subsections.
-func section(title string) []string {
+// section returns the sh code blocks under a heading of a page, excluding its subsections.
+func section(page, heading string) []string {
 	GinkgoHelper()
-	_, text, found := strings.Cut(manual(), "# "+title+"\n")
-	Expect(found).To(BeTrue(), title)
-	text = regexp.MustCompile(`(?m)^#+ `).Split(text, 2)[0]
-	var blocks []string
-	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(text, -1) {
-		blocks = append(blocks, match[1])
-	}
-	Expect(blocks).NotTo(BeEmpty(), title)
+	blocks, err := manual.Scripts(page, heading)
+	Expect(err).NotTo(HaveOccurred())
 	return blocks
 }

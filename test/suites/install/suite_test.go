@@ -88,8 +88,8 @@ func overlay(rest string, components ...string) string {
 	return kustomization(content.String())
 }
 
-// manual returns the concatenated text of the manual's pages, whose examples the specs run.
-func manual() string {
+// allPages returns the concatenated text of the manual's pages, whose examples the specs run.
+func allPages() string {
 	GinkgoHelper()
 	pages, err := filepath.Glob(filepath.Join(deploy, "docs", "*.md"))
 	Expect(err).NotTo(HaveOccurred())
@@ -112,7 +112,7 @@ func documented(words string) string {
 func example(words string) string {
 	GinkgoHelper()
 	var found []string
-	for _, after := range strings.Split(manual(), "\n```yaml\n")[1:] {
+	for _, after := range strings.Split(allPages(), "\n```yaml\n")[1:] {
 		if block, _, _ := strings.Cut(after, "```"); strings.Contains(block, words) {
 			found = append(found, block)
 		}

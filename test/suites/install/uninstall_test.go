@@ -30,9 +30,9 @@ kubectl annotate deployments,services --all-namespaces --selector=owner=applicat
 func uninstallSpecs(s *site) {
 	var before map[string][]types.UID
 	BeforeEach(func(ctx SpecContext) {
-		check := strings.TrimSpace(section("Uninstall")[0]) + " --check"
+		check := section(uninstallPage, "# Uninstall")[0] + " --check"
 		Expect(s.run(ctx, check)).To(Succeed(), "the check must pass while no Application exists")
-		Expect(s.run(ctx, section("With kustomize")[0])).To(Succeed())
+		Expect(s.run(ctx, section("deploy/docs/install.md", "## With kustomize")[0])).To(Succeed())
 		s.startWithApplications(ctx)
 		before = s.children(ctx)
 		Expect(before).To(And(HaveLen(2), HaveEach(HaveLen(2))))
@@ -50,12 +50,12 @@ func uninstallSpecs(s *site) {
 		Expect(s.run(ctx, finishRestore)).To(Succeed())
 		Expect(s.children(ctx)).To(Equal(before))
 
-		Expect(s.run(ctx, section("Keep what runs")[0])).To(Succeed())
+		Expect(s.run(ctx, section(uninstallPage, "## Keep what runs")[0])).To(Succeed())
 		s.expectGone(ctx, before)
 	})
 
 	It("can delete all workloads except those with deletionPolicy Orphan", func(ctx SpecContext) {
-		Expect(s.run(ctx, section("Delete everything")[0])).To(Succeed())
+		Expect(s.run(ctx, section(uninstallPage, "## Delete everything")[0])).To(Succeed())
 		delete(before, "policy-delete")
 		s.expectGone(ctx, before)
 	})
@@ -70,11 +70,11 @@ func uninstallSpecs(s *site) {
 			spec: {image: registry.example/web:1}}`)).To(Succeed())
 		Expect(s.run(ctx, "kubectl wait --for=condition=Ready appl/web --timeout=5m --namespace "+elsewhere)).To(Succeed())
 
-		Expect(s.run(ctx, strings.ReplaceAll(section("An operator for one namespace")[0], "-k .", "-k "+folder))).To(Succeed())
+		Expect(s.run(ctx, strings.ReplaceAll(section(uninstallPage, "## An operator for one namespace")[0], "-k .", "-k "+folder))).To(Succeed())
 		Expect(s.run(ctx, `test "$(kubectl get appl --all-namespaces --output=name)" = application.application.mycompany.io/web`)).To(Succeed())
 		Expect(s.run(ctx, "kubectl get deployment/web clusterrole/application-operator-edit --namespace "+elsewhere)).To(Succeed())
 
-		Expect(s.run(ctx, section("Delete everything")[0])).To(Succeed())
+		Expect(s.run(ctx, section(uninstallPage, "## Delete everything")[0])).To(Succeed())
 		delete(before, "policy-delete")
 		s.expectGone(ctx, before)
 	})
@@ -94,7 +94,7 @@ func uninstallSpecs(s *site) {
 
 	It("can be completed by starting an operator again if the steps were run in the wrong order", func(ctx SpecContext) {
 		uninstallOperatorFirst(ctx)
-		commands := strings.SplitAfterN(section("Recover from a partial uninstall")[0], "\n", 2)
+		commands := strings.SplitAfterN(section(uninstallPage, "## Recover from a partial uninstall")[0], "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		Expect(s.StartOperator(ctx)).To(Succeed())
 		Expect(s.run(ctx, commands[1])).To(Succeed())
@@ -103,7 +103,7 @@ func uninstallSpecs(s *site) {
 
 	It("can be completed without an operator if the steps were run in the wrong order", func(ctx SpecContext) {
 		uninstallOperatorFirst(ctx)
-		commands := strings.SplitAfterN(strings.ReplaceAll(section("Recover from a partial uninstall")[1], "/web ", "/policy-orphan "), "\n", 2)
+		commands := strings.SplitAfterN(strings.ReplaceAll(section(uninstallPage, "## Recover from a partial uninstall")[1], "/web ", "/policy-orphan "), "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		Eventually(func() error { return s.run(ctx, commands[1]) }).Should(Succeed())
 		s.expectGone(ctx, before)

@@ -9,6 +9,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // allComponents enables the templates that the default values leave out.
@@ -47,8 +49,9 @@ type helmBinary string
 
 func buildHelm(ctx context.Context) helmBinary {
 	GinkgoHelper()
-	return helmBinary(strings.TrimSpace(output(exec.CommandContext(ctx, "go", "-C",
-		filepath.Join(repository, "test", "suites", "gitops"), "tool", "-n", "helm"))))
+	path, err := harness.BuildHelm(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	return helmBinary(path)
 }
 
 func (h helmBinary) template(ctx context.Context, chart string, flags ...string) string {

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +17,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/harness"
+	pages "mycompany.io/application-operator/test/support/manual"
 )
 
 // newerFields has a value for each field of the spec that v0.1.0-alpha.3 lacks. Some are false or zero, because the upgrade
@@ -136,7 +136,7 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 		expectSamePods(ctx, before)
 
 		By("trying to resume too early")
-		t.expect(ctx, command{script: resume + "true"})
+		t.expect(ctx, command{script: resume + "\ntrue"})
 		// Resuming this one only changes the spelling of the Service's target, from the port's number to its name.
 		harmless := func(name string) bool { return name == "targetportsbynumber" }
 		Expect(slices.DeleteFunc(pausedApplications(ctx), harmless)).To(HaveLen(len(affected)))
@@ -171,16 +171,10 @@ var _ = DescribeTable("A downgrade to an operator that ignores newer fields rest
 )
 
 // documentedCommands returns the shell blocks of a section of the downgrade page.
-func documentedCommands(title string) (blocks []string) {
+func documentedCommands(title string) []string {
 	GinkgoHelper()
-	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "downgrade.md"))
+	blocks, err := pages.Scripts("deploy/docs/downgrade.md", "## "+title)
 	Expect(err).NotTo(HaveOccurred())
-	_, section, _ := strings.Cut(string(page), "\n## "+title+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
-		blocks = append(blocks, match[1])
-	}
-	Expect(blocks).NotTo(BeEmpty(), title)
 	return blocks
 }
 
@@ -190,9 +184,9 @@ func documentedPause(target release) string {
 	blocks := documentedCommands("Going back to an older release")
 	Expect(blocks).To(HaveLen(3), "the fields that v0.1.0-alpha.4 lacks, those that v0.1.0-alpha.3 also lacks, and the loop")
 	if target == "v0.1.0-alpha.4" {
-		return blocks[0] + blocks[2]
+		return blocks[0] + "\n" + blocks[2]
 	}
-	return strings.Join(blocks, "")
+	return strings.Join(blocks, "\n")
 }
 
 // crdIn returns the CRD among the manifests of a file.

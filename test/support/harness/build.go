@@ -61,6 +61,25 @@ func BuildPlugin(ctx context.Context) (string, error) {
 	return build(ctx, root, filepath.Join("plugin", name), name, []string{"CGO_ENABLED=0"}, "-trimpath", "-ldflags=-s -w -X main.version="+PluginVersion)
 }
 
+// BuildHelm builds the pinned Helm with the rule in test/tools/tools.mk, and returns its path.
+func BuildHelm(ctx context.Context) (string, error) {
+	root, err := repositoryRoot()
+	if err != nil {
+		return "", err
+	}
+	tools := filepath.Join(root, "bin", "tools")
+	binary := filepath.Join(tools, "helm")
+	unlock, err := lock(binary + ".lock")
+	if err != nil {
+		return "", err
+	}
+	defer unlock()
+	if output, err := exec.CommandContext(ctx, "make", "-C", root, "TOOLS="+tools, binary).CombinedOutput(); err != nil {
+		return "", fmt.Errorf("building helm: %w\n%s", err, output)
+	}
+	return binary, nil
+}
+
 // build builds a command into bin/test. All suites and their parallel processes share these binaries, so a file lock
 // lets the first caller build while the others wait and then reuse the result.
 func build(ctx context.Context, root, name, command string, env []string, flags ...string) (string, error) {
