@@ -7,6 +7,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,19 +18,19 @@ import (
 )
 
 var (
-	// env is the control plane and operator that the specs of this process share.
+	// env is the control plane and operator of the running spec.
 	env *harness.Environment
-	// hasControllers is true if env runs Kubernetes' controllers.
-	hasControllers bool
+	// environments has those that the specs of this process share. The key is true for the one with Kubernetes' controllers.
+	environments = map[bool]*harness.Environment{}
 	// pluginPath is the path of the built plugin.
 	pluginPath string
 	// namespace is created anew for each spec.
 	namespace string
 )
 
-// withControllers marks specs that need the Deployment controller or the garbage collector. Ginkgo runs Serial specs last,
-// in the first process. The controllers start only then, so that they do not roll out the Deployments of the other specs.
-const withControllers = Serial
+// withControllers marks specs that need the Deployment controller or the garbage collector. They get their own control plane,
+// so that the controllers do not roll out the Deployments of the other specs.
+var withControllers = Label("controllers")
 
 func TestPlugin(t *testing.T) { suite.RunWithCore(t, "Plugin") }
 
@@ -46,13 +47,14 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	DeferCleanup(os.Setenv, "PATH", path)
 })
 
-var _ = AfterSuite(stopEnvironment)
+var _ = AfterSuite(stopEnvironments)
 
 var _ = BeforeEach(func(ctx SpecContext) {
-	if needed := CurrentSpecReport().IsSerial; env == nil || needed && !hasControllers {
-		stopEnvironment()
-		startEnvironment(ctx, needed)
+	needsControllers := slices.Contains(CurrentSpecReport().Labels(), withControllers[0])
+	if environments[needsControllers] == nil {
+		startEnvironment(ctx, needsControllers)
 	}
+	env = environments[needsControllers]
 	auditStart, namespace = suite.Mark(env), suite.CreateNamespace(ctx, env)
 	DeferCleanup(removeEverything)
 })
@@ -60,8 +62,7 @@ var _ = BeforeEach(func(ctx SpecContext) {
 // startEnvironment starts a control plane and the operator. They outlive the running spec, which rules out suite.Start.
 func startEnvironment(ctx context.Context, controllers bool) {
 	GinkgoHelper()
-	var err error
-	env, err = harness.Start(ctx, harness.Options{
+	started, err := harness.Start(ctx, harness.Options{
 		Controllers: controllers,
 		Shipped:     true,
 		APIServerArgs: []string{
@@ -72,16 +73,17 @@ func startEnvironment(ctx context.Context, controllers bool) {
 		Output: GinkgoWriter,
 	})
 	Expect(err).NotTo(HaveOccurred())
-	hasControllers = controllers
-	Expect(env.StartOperator(ctx)).To(Succeed())
+	environments[controllers] = started
+	Expect(started.StartOperator(ctx)).To(Succeed())
 }
 
-// stopEnvironment stops the operator, which must shut down gracefully, and the control plane.
-func stopEnvironment() {
-	if stopped := env; stopped != nil {
-		env = nil
-		Expect(errors.Join(stopped.StopOperator(), stopped.Stop())).To(Succeed())
+// stopEnvironments stops the operators, which must shut down gracefully, and the control planes.
+func stopEnvironments() {
+	var errs []error
+	for _, started := range environments {
+		errs = append(errs, started.StopOperator(), started.Stop())
 	}
+	Expect(errors.Join(errs...)).To(Succeed())
 }
 
 // removeEverything deletes the workloads of the running spec.
