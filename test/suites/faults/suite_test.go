@@ -93,7 +93,7 @@ var _ = BeforeEach(func(ctx SpecContext) {
 })
 
 // These invariants hold for every spec.
-var _ = AfterEach(func() {
+var _ = suite.AfterEachAttempt(func() {
 	proxy.Clear()
 	suite.AbortIfOperatorFailed(env)
 	suite.ExpectNoForce(env, auditStart)

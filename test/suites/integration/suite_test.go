@@ -62,7 +62,7 @@ var _ = BeforeEach(func(ctx SpecContext) {
 })
 
 // These invariants hold for every spec.
-var _ = AfterEach(func() {
+var _ = suite.AfterEachAttempt(func() {
 	expectWellBehavedWrites(begin)
 	if !mayBeDenied {
 		Expect(env.Denied(harness.OperatorUser, begin)).To(BeEmpty())

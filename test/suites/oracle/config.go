@@ -20,6 +20,7 @@ type config struct {
 	maxFailures  int
 	reduceWithin time.Duration
 	// attempts is how often a failing program is run in total. If it passes once, it is reported as flaky.
+	// A program that has caused a forbidden write gets no further attempt.
 	attempts int
 	// replay is the file of a program to run instead of all others.
 	replay string

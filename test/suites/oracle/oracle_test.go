@@ -90,6 +90,9 @@ func playInWorld(t *testing.T, c config, all []named) {
 // report reduces a failing program, and prints it in the format of the files in testdata.
 func report(t *testing.T, c config, w *world, one failedProgram) {
 	for range c.attempts - 1 {
+		if one.failure.isForbiddenWrite {
+			break // a busy machine explains a timeout, but no such write
+		}
 		if w.failureOf(t.Context(), one.program) == nil && w.broken == nil {
 			t.Logf("[FLAKEY] %s failed, but passed when it was run again: %v\n%s", one.origin, one.failure, indent(one.failure.journal))
 			return

@@ -87,10 +87,11 @@ func (r *run) settle(ctx context.Context) error {
 		}
 		judged := r.world.history.newest(r.namespace)
 		problems, sent, quiet, err := r.poll(ctx, &activity, &quietSince)
+		silent := len(problems) == 0 && quiet >= silence || quiet >= r.world.patience()
+		// Both poll and patience can block during a restart, so this check follows them.
 		if now := r.world.restarts.Load(); now != restarts {
 			started, restarts = time.Now(), now // another program's restart has blocked this one, so restart the timeout
 		}
-		silent := len(problems) == 0 && quiet >= silence || quiet >= r.world.patience()
 		switch {
 		case err != nil:
 			return err

@@ -47,6 +47,8 @@ const (
 type failure struct {
 	invariant string
 	text      string
+	// isForbiddenWrite is set if a request in the audit log proves the failure.
+	isForbiddenWrite bool
 	// journal describes the steps, requests and final state, for the failure report.
 	journal string
 }

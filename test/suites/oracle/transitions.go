@@ -20,7 +20,7 @@ func (r *run) judgeWrites(requests []*request) []*failure {
 	seenAll := r.world.history.gap(appKind) <= r.rested
 	for i, request := range requests {
 		if request.event.Forced() {
-			problems = append(problems, &failure{invariant: neverForces, text: request.String()})
+			problems = append(problems, &failure{invariant: neverForces, text: request.String(), isForbiddenWrite: true})
 		}
 		kind := map[string]string{"deployments": deployment, "services": service}[request.resource]
 		if kind == "" || !request.writes() {
@@ -33,6 +33,7 @@ func (r *run) judgeWrites(requests []*request) []*failure {
 			found = r.judgeWrite(kind, request, requests[:i])
 		}
 		if found != nil && (seenAll || found.invariant == keepsOthersFields) {
+			found.isForbiddenWrite = true
 			found.text += "\n  by " + request.String()
 			problems = append(problems, found)
 		}

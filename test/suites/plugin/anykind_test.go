@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 func configMapManifest(data string) string {
@@ -63,7 +64,7 @@ var _ = Describe("On objects of any kind,", func() {
 })
 
 // A command's memory must not grow with the number of unrelated objects, so each list must be paged or have a selector.
-var _ = AfterEach(func() {
+var _ = suite.AfterEachAttempt(func() {
 	lists, err := env.Audit().Since(auditStart, cluster.ByUserAgent("kubectl-application/"), cluster.Complete(), cluster.WithVerb("list"))
 	Expect(err).NotTo(HaveOccurred())
 	for _, e := range lists {

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // auditStart is the position in the audit log at which the running spec started.
@@ -17,7 +18,7 @@ var auditStart cluster.Mark
 // children and only the spec or managedFields of Applications, and made each patch conditional on the resourceVersion
 // that it had read. The exception is an import, which creates an Application and sets the consent and keep annotations
 // on the previewed objects, identified by UID. An adoption also removes Velero's label.
-var _ = AfterEach(func() {
+var _ = suite.AfterEachAttempt(func() {
 	for _, e := range pluginWrites(auditStart) {
 		if e.Query().Get("dryRun") == "All" || e.Code() == 403 {
 			continue // nothing was written, and the audit log has no body for a forbidden request

@@ -62,6 +62,20 @@ func Run(t *testing.T, description string) {
 	RunSpecs(t, description)
 }
 
+// AfterEachAttempt is like AfterEach, for a check that a second attempt must not forgive, such as that of the audit log.
+// Once the check has failed, each later attempt of the spec fails too.
+func AfterEachAttempt(check func()) bool {
+	hasFailed := false
+	return AfterEach(func() {
+		if hasFailed && CurrentSpecReport().NumAttempts > 1 {
+			Fail("an earlier attempt of this spec has sent a forbidden request")
+		}
+		hasFailed = true // a failed check does not return
+		check()
+		hasFailed = false
+	}, Offset(1))
+}
+
 // reportEarlierAttempts reports why a flaky spec failed before it passed. Ginkgo does not print these failures.
 func reportEarlierAttempts(spec SpecReport) {
 	for _, earlier := range spec.AdditionalFailures {
