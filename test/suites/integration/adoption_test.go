@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"context"
 	"fmt"
 	"strings"
 
@@ -12,26 +11,6 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/suite"
 )
-
-// adoptableSpec is the spec of a hand-made Deployment whose selector and container name match the operator's defaults.
-const adoptableSpec = `
-spec:
-  replicas: 2
-  selector: {matchLabels: {app: web, owner: application-operator}}
-  template:
-    metadata: {labels: {app: web, owner: application-operator}}
-    spec: {containers: [{name: app, image: "registry.example/web:1"}]}`
-
-// consent returns the metadata line that allows the named Application to adopt an object.
-func consent(name string) string {
-	return fmt.Sprintf("  annotations: {%s: %q}", v1alpha1.AnnotationAdopt, name)
-}
-
-// consentTo adds the adopt annotation for the named Application to an existing object, such as "deployment/web".
-func consentTo(ctx context.Context, name, object string) {
-	GinkgoHelper()
-	kubectl(ctx, "annotate", "--overwrite", object, v1alpha1.AnnotationAdopt+"="+name)
-}
 
 var _ = Describe("An existing object with the adopt annotation", suite.Core, func() {
 	It("is adopted by one unforced apply and keeps its existing fields", func(ctx SpecContext) {

@@ -12,12 +12,6 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// otherImage is a Deployment spec with which another manager claims a different image.
-const otherImage = `
-spec:
-  selector: {matchLabels: {app: web, owner: application-operator}}
-  template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}`
-
 var _ = Describe("A field that another manager owns with another value", suite.Core, func() {
 	It("is reported and left unchanged after a forced server-side apply", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
@@ -100,39 +94,6 @@ var _ = Describe("A field that another manager owns with another value", suite.C
 			onDeployment(imageField, "zoe", byApply),
 			onService(port, "mallory", byUpdate),
 		))
-	})
-
-	It("blocks only the child that contains the field", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
-		scale(ctx, "kubectl", 3)
-		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-
-		By("changing fields of both children in the spec")
-		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: NodePort}")
-		Eventually(ctx, service).Should(And(
-			HaveField("Spec.Type", BeEquivalentTo("NodePort")),
-			HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))),
-		))
-		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
-
-		By("scaling back, which lets the operator apply the Deployment")
-		scale(ctx, "kubectl", 2)
-		eventuallySynced(ctx)
-		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
-	})
-
-	It("causes no apply, because the operator predicts the conflict", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		scale(ctx, "kubectl", 3)
-		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-
-		By("triggering several reconciles")
-		mark := auditMark()
-		for _, value := range []string{"1", "2", "3", "4", "5"} {
-			touch(ctx, value)
-		}
-		expectNoWrites(mark)
 	})
 
 	It("is listed in status.conflicts even among 200 others, while the message is truncated", func(ctx SpecContext) {

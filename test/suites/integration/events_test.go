@@ -5,8 +5,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	eventsv1 "k8s.io/api/events/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
@@ -126,23 +124,3 @@ var _ = Describe("Events", func() {
 		Eventually(ctx, eventReasons).Should(ConsistOf("Warning ResourceExists", "Warning Invalid", "Normal Paused"))
 	})
 })
-
-// eventReasons returns "TYPE REASON" for every Event about the Application. A repeated Event fails the test.
-func eventReasons(ctx context.Context) ([]string, error) {
-	GinkgoHelper()
-	list := &eventsv1.EventList{}
-	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
-		return nil, err
-	}
-	var all []string
-	for _, event := range list.Items {
-		if event.Regarding.Kind == "Service" || event.Regarding.Kind == "Deployment" && event.Related.Kind == v1alpha1.Kind {
-			continue // the API server's Events about IP allocation, and the operator's copies on a child
-		}
-		Expect(event.Regarding).To(And(HaveField("Kind", v1alpha1.Kind), HaveField("Name", web),
-			HaveField("APIVersion", v1alpha1.SchemeGroupVersion.String())))
-		Expect(event.Series).To(BeNil(), "repeated: %s", event.Note)
-		all = append(all, event.Type+" "+event.Reason)
-	}
-	return all, nil
-}

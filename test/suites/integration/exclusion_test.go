@@ -9,26 +9,11 @@ import (
 	"github.com/onsi/gomega/types"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 )
-
-// dropManager removes a manager's entries from the managedFields of a child, and changes no value.
-func dropManager(ctx SpecContext, manager string, child client.Object) {
-	GinkgoHelper()
-	Expect(env.Client.Get(ctx, key(), child)).To(Succeed())
-	var others []metav1.ManagedFieldsEntry
-	for _, entry := range child.GetManagedFields() {
-		if entry.Manager != manager {
-			others = append(others, entry)
-		}
-	}
-	child.SetManagedFields(others)
-	Expect(env.Client.Update(ctx, child, client.FieldOwner("janitor"))).To(Succeed())
-}
 
 // exclusion is a test case in which another manager sets a field that cannot coexist with a desired field.
 type exclusion struct {

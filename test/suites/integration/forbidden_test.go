@@ -4,16 +4,11 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"slices"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	"github.com/onsi/gomega/types"
-	authorizationv1 "k8s.io/api/authorization/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -217,60 +212,3 @@ var _ = Describe("An operator that lacks a permission", func() {
 		expectRecovery(ctx, grant)
 	})
 })
-
-// beForbidden matches an Application whose child of the given kind cannot be written, with an error that contains text.
-func beForbidden(kind, text string) types.GomegaMatcher {
-	return beForbiddenTo("Writing", kind, text)
-}
-
-func beForbiddenTo(verb, kind, text string) types.GomegaMatcher {
-	message := And(ContainSubstring(verb+" "+kind+" web is forbidden"), ContainSubstring(text))
-	return And(
-		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, message),
-		haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonForbidden),
-		notBeStalled(),
-	)
-}
-
-// revoke removes a permission from the operator's role until grant is called or the test ends.
-func revoke(ctx context.Context, verb, group, resource string) (grant func()) {
-	GinkgoHelper()
-	By(fmt.Sprintf("revoking the permission to %s %s", verb, resource))
-	mayBeDenied = true
-	role := &rbacv1.ClusterRole{}
-	Expect(env.Client.Get(ctx, client.ObjectKey{Name: "application-operator"}, role)).To(Succeed())
-	shipped := slices.Clone(role.Rules)
-	var rest []rbacv1.PolicyRule
-	for _, rule := range shipped {
-		if slices.Contains(rule.APIGroups, group) && slices.Contains(rule.Resources, resource) {
-			Expect(rule.Verbs).To(ContainElement(verb), "the shipped role should have the permission")
-			rule.Verbs = slices.DeleteFunc(slices.Clone(rule.Verbs), func(v string) bool { return v == verb })
-		}
-		if len(rule.Verbs) > 0 {
-			rest = append(rest, rule)
-		}
-	}
-	set := func(ctx context.Context, rules []rbacv1.PolicyRule, allowed bool) {
-		GinkgoHelper()
-		role.Rules, role.ResourceVersion = rules, ""
-		Expect(env.Client.Update(ctx, role)).To(Succeed())
-		Eventually(ctx, func(ctx context.Context) (bool, error) { return operatorMay(ctx, namespace, verb, group, resource) }).Should(Equal(allowed))
-	}
-	set(ctx, rest, false)
-	DeferCleanup(func(ctx SpecContext) { set(ctx, shipped, true) })
-	return func() { set(ctx, shipped, true) }
-}
-
-// operatorMay asks the API server's authorizer, which sees a role change with a delay. If in is empty, it asks about
-// all namespaces.
-func operatorMay(ctx context.Context, in, verb, group, resource string) (bool, error) {
-	resource, subresource, _ := strings.Cut(resource, "/")
-	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-		User: harness.OperatorUser,
-		ResourceAttributes: &authorizationv1.ResourceAttributes{
-			Namespace: in, Verb: verb, Group: group, Resource: resource, Subresource: subresource,
-		},
-	}}
-	err := env.Client.Create(ctx, review)
-	return review.Status.Allowed, err
-}

@@ -1,11 +1,7 @@
 package integration
 
 import (
-	"cmp"
-	"context"
-	"fmt"
 	"slices"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -13,68 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/cluster"
 )
-
-// olderOperator simulates a legacy operator that wrote the children with POST and PUT instead of Server-Side Apply.
-type olderOperator struct {
-	// manager is the legacy operator's field manager.
-	manager string
-	// image is the Deployment's initial image. It defaults to registry.example/web:1.
-	image string
-	// owner, if set, is the Application that controls the children.
-	owner *v1alpha1.Application
-}
-
-// createChildren creates a Deployment and a Service as the legacy operator did, and updates each once.
-func (o *olderOperator) createChildren(ctx context.Context) {
-	GinkgoHelper()
-	reference := ""
-	if o.owner != nil {
-		reference = fmt.Sprintf("  ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true, blockOwnerDeletion: true}]\n",
-			v1alpha1.SchemeGroupVersion, v1alpha1.Kind, o.owner.Name, o.owner.UID)
-	}
-	Expect(env.CreateYAML(ctx, o.manager, namespace, deploymentManifest(reference+`
-spec:
-  replicas: 3
-  selector: {matchLabels: {app: web, owner: application-operator}}
-  template:
-    metadata: {labels: {app: web, owner: application-operator}}
-    spec:
-      containers:
-      - {name: app, image: "`+cmp.Or(o.image, "registry.example/web:1")+`", env: [{name: KEEP, value: a}, {name: OLD, value: b}], ports: [{containerPort: 8080}, {containerPort: 9090}]}`))).To(Succeed())
-	Expect(env.CreateYAML(ctx, o.manager, namespace, childManifest("v1", "Service", reference+`
-spec:
-  type: NodePort
-  selector: {app: web, owner: application-operator}
-  ports: [{name: app, port: 8080, targetPort: 8080}, {name: old, port: 9090}]`))).To(Succeed())
-
-	child, service := mustGet(ctx, deployment), mustGet(ctx, service)
-	child.Spec.Template.Spec.Containers[0].Env = append(child.Spec.Template.Spec.Containers[0].Env, corev1.EnvVar{Name: "OLDER", Value: "c"})
-	Expect(env.Client.Update(ctx, child, client.FieldOwner(o.manager))).To(Succeed())
-	service.Spec.SessionAffinity = corev1.ServiceAffinityClientIP
-	Expect(env.Client.Update(ctx, service, client.FieldOwner(o.manager))).To(Succeed())
-}
-
-// upgrade stops the operator, applies the spec, creates the legacy children, calls meanwhile, and starts the operator
-// with the given flags.
-func (o *olderOperator) upgrade(ctx context.Context, spec string, meanwhile func(), flags ...string) {
-	GinkgoHelper()
-	DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
-	Expect(env.StopOperator()).To(Succeed())
-	write(ctx, spec)
-	o.owner = mustGet(ctx, application)
-	o.createChildren(ctx)
-	meanwhile()
-	Expect(env.StartOperator(ctx, append(flags, operatorFlags...)...)).To(Succeed())
-}
-
-// managedFieldsPatches returns the operator's JSON patches of a resource since mark. It uses them to rewrite
-// managedFields.
-func managedFieldsPatches(resource string, mark cluster.Mark) cluster.Events {
-	GinkgoHelper()
-	return writesSince(mark, cluster.OnResource(resource), func(e cluster.Event) bool { return strings.HasPrefix(e.RequestBody(), "[") })
-}
 
 var _ = Describe("Children that a legacy operator wrote with Update", func() {
 	const (

@@ -12,7 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
@@ -313,11 +312,6 @@ func writeNamed(ctx context.Context, name, fields string) {
 	Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(format, name, fields))).To(Succeed())
 }
 
-func patchSpec(ctx context.Context, name, fields string) {
-	GinkgoHelper()
-	Expect(env.MergeYAML(ctx, author, mustGet(ctx, applicationNamed(name)), "{spec: {"+fields+"}}")).To(Succeed())
-}
-
 // removeEntry removes a manager's entry from the managedFields of a Deployment.
 func removeEntry(ctx context.Context, name, manager string) {
 	GinkgoHelper()
@@ -326,25 +320,4 @@ func removeEntry(ctx context.Context, name, manager string) {
 		live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == manager })
 		return env.Client.Update(ctx, live)
 	}).Should(Succeed())
-}
-
-func applicationNamed(name string) func(context.Context) (*v1alpha1.Application, error) {
-	return func(ctx context.Context) (*v1alpha1.Application, error) {
-		app := &v1alpha1.Application{}
-		return app, env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, app)
-	}
-}
-
-func deploymentNamed(name string) func(context.Context) (*appsv1.Deployment, error) {
-	return func(ctx context.Context) (*appsv1.Deployment, error) {
-		live := &appsv1.Deployment{}
-		return live, env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, live)
-	}
-}
-
-// containerOf reads the first container of the named Deployment.
-func containerOf(name string) func(context.Context) corev1.Container {
-	return func(ctx context.Context) corev1.Container {
-		return mustGet(ctx, deploymentNamed(name)).Spec.Template.Spec.Containers[0]
-	}
 }

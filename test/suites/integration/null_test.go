@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"fmt"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -21,10 +20,6 @@ var nullSpec = func() string {
 	}
 	return strings.Join(lines, "\n  ")
 }()
-
-func specManifest(spec string) string {
-	return fmt.Sprintf("apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata:\n  name: %s\nspec:\n  %s\n", web, spec)
-}
 
 var _ = Describe("A null in the spec", func() {
 	const inner = `image: registry.example/web:1

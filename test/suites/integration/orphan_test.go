@@ -9,7 +9,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/types"
 	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,11 +22,6 @@ const (
 	orphanSpec = "{image: registry.example/web:1, replicas: 2, port: 8080, expose: NodePort, deletionPolicy: Orphan}"
 	deleteSpec = "{image: registry.example/web:1, replicas: 2, port: 8080, expose: NodePort}"
 )
-
-// haveFinalizer matches an Application whose only finalizer is the operator's.
-func haveFinalizer() types.GomegaMatcher {
-	return HaveField("Finalizers", ConsistOf(v1alpha1.Finalizer))
-}
 
 // orphanState returns a copy of a child without the metadata that orphaning changes: owner references, managedFields,
 // the resourceVersion and the app.kubernetes.io labels. Everything else must stay the same.

@@ -10,15 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// port is a port that both the container and the Service have.
-type port struct {
-	name     string
-	number   int32
-	protocol corev1.Protocol
-}
-
-func (p port) key() string { return fmt.Sprintf("%d/%s", p.number, p.protocol) }
-
 // portsSpec returns a spec with these ports in both partial objects. It omits the protocol of TCP ports.
 func portsSpec(expose string, ports ...port) string {
 	var container, service []string

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"context"
 	"fmt"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -11,17 +10,6 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 )
-
-// ownedLeaves returns the leaf fields at or below path that the operator owns in the Deployment.
-func ownedLeaves(ctx context.Context, path string) (list []string) {
-	GinkgoHelper()
-	for _, leaf := range ownedByOperator(mustGet(ctx, deployment)) {
-		if matches, err := beWithin(path).Match(leaf); err == nil && matches {
-			list = append(list, leaf)
-		}
-	}
-	return list
-}
 
 var _ = Describe("A partial object in spec.deployment or spec.service", func() {
 	const pod = ".spec.template.spec"

@@ -1,37 +1,11 @@
 package integration
 
 import (
-	"context"
 	"fmt"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	corev1 "k8s.io/api/core/v1"
 )
-
-// partialDeployment returns an Application spec with rest as spec.deployment.spec. partialPod does the same for a pod
-// spec.
-func partialDeployment(rest string) string {
-	return "{image: registry.example/web:1, deployment: {spec: " + rest + "}}"
-}
-
-func partialPod(pod string) string { return partialDeployment("{template: {spec: " + pod + "}}") }
-
-func partialService(expose, rest string) string {
-	return fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: %s, service: {spec: %s}}", expose, rest)
-}
-
-// podSpec returns the pod spec of the live Deployment.
-func podSpec(ctx context.Context) corev1.PodSpec { return mustGet(ctx, deployment).Spec.Template.Spec }
-
-// expectQuietRestart asserts that the operator writes nothing after a restart.
-func expectQuietRestart(ctx context.Context) {
-	GinkgoHelper()
-	waitForQuiet()
-	mark := auditMark()
-	whileOperatorIsDown(ctx, func() {})
-	expectNoWrites(mark)
-}
 
 var _ = Describe("Switching between mutually exclusive fields", func() {
 	It("succeeds for the handlers of probes and lifecycle hooks", func(ctx SpecContext) {

@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // theirSpec is the spec of a user's Deployment. An Application with the same selector and image could apply over it
@@ -238,5 +239,30 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 			g.Expect(app).To(beSynced())
 		}).WithArguments(ctx).Should(Succeed())
 		expectNoConflictReported(ctx)
+	})
+})
+
+var _ = Describe("A child that is created late, after its Application was replaced by one of the same name,", suite.Core, func() {
+	It("is not modified for the new Application, which waits for the child's deletion", func(ctx SpecContext) {
+		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
+			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
+			write(ctx, "{image: registry.example/web:2}")
+			return true
+		})
+		write(ctx, "{image: registry.example/web:1}")
+		Eventually(triggered.Load).Should(BeTrue())
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating,
+			ContainSubstring("earlier Application")))
+		late := mustGet(ctx, deployment)
+		Expect(late).NotTo(beControlledBy(mustGet(ctx, application)))
+		Expect(late.Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		waitForQuiet()
+		Expect(mustGet(ctx, deployment).ResourceVersion).To(Equal(late.ResourceVersion))
+
+		By("deleting the child in place of the garbage collector")
+		Expect(env.Client.Delete(ctx, late)).To(Succeed())
+		eventuallySynced(ctx)
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 })

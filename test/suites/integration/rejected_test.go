@@ -22,8 +22,6 @@ type rejectionCase struct {
 	relation string
 }
 
-const podTemplate = "\nspec:\n  template:\n    spec:\n      "
-
 var _ = Describe("A live field outside the spec that makes the desired Deployment invalid", func() {
 	DescribeTable("blocks the apply under Abort and is yielded under Yield, until its manager gives it up:",
 		func(ctx SpecContext, r rejectionCase) {

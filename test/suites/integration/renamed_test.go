@@ -2,7 +2,6 @@ package integration
 
 import (
 	"fmt"
-	"os/exec"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -11,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/harness"
 )
 
 var _ = Describe("A main container that another manager has renamed", func() {
@@ -55,16 +53,3 @@ var _ = Describe("A main container that another manager has renamed", func() {
 		}, "old", "registry.example/web:1"),
 	)
 })
-
-// takeAll resolves all conflicts of the Application with kubectl application take.
-func takeAll(ctx SpecContext) {
-	GinkgoHelper()
-	plugin, err := harness.BuildPlugin(ctx)
-	Expect(err).NotTo(HaveOccurred())
-	like, err := env.KubectlCommand(ctx)
-	Expect(err).NotTo(HaveOccurred())
-	take := exec.CommandContext(ctx, plugin, "take", web, "--namespace="+namespace, "--all", "--yes")
-	take.Env = like.Env
-	output, err := take.CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), string(output))
-}

@@ -3,7 +3,6 @@ package integration
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,36 +16,6 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 )
-
-// patchStatus writes fields of the Application's status as the given manager, as kubectl edit --subresource=status
-// does.
-func patchStatus(ctx context.Context, manager, status string) {
-	GinkgoHelper()
-	kubectl(ctx, "patch", "appl/web", "--subresource=status", "--type=merge",
-		"--field-manager="+manager, "--patch", fmt.Sprintf(`{"status": %s}`, status))
-}
-
-// dropApplicationManager removes a manager's entries from the Application's managedFields, and changes no value.
-func dropApplicationManager(ctx context.Context, manager string) {
-	GinkgoHelper()
-	app := mustGet(ctx, application)
-	var others []metav1.ManagedFieldsEntry
-	for _, entry := range app.ManagedFields {
-		if entry.Manager != manager {
-			others = append(others, entry)
-		}
-	}
-	app.ManagedFields = others
-	Expect(env.Client.Update(ctx, app, client.FieldOwner("janitor"))).To(Succeed())
-}
-
-// onStatus returns the expected entry of status.conflicts for a field of the Application's own status.
-func onStatus(field, manager string) v1alpha1.FieldConflict {
-	return v1alpha1.FieldConflict{
-		Kind: v1alpha1.Kind, Name: web, Field: field, Manager: manager, Operation: byUpdate,
-		Subresource: "status", APIVersion: v1alpha1.SchemeGroupVersion.String(),
-	}
-}
 
 // haveStatusConflicts matches an Application whose children are synced, but whose status has exactly these conflicts.
 func haveStatusConflicts(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {

@@ -17,38 +17,6 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// unusualInputs are spec fragments that the API server would normalize, drop or reject, keyed by the expected reason of
-// the Synced condition. The prefixes "app" and "pod" stand for the main container and the pod spec in spec.deployment.
-var unusualInputs = map[string][]string{
-	v1alpha1.ReasonInvalid: {
-		// Rejected by the operator.
-		"deployment: {spec: {template: {metadata: {creationTimestamp: '2020-01-01T00:00:00.5Z'}}}}",
-		"deployment: {spec: {template: {metadata: {deletionTimestamp: '2020-01-01T01:00:00+01:00'}}}}",
-		"deployment: {metadata: {selfLink: a}}", "deployment: {status: {replicas: 1}}",
-		"pod: {serviceAccount: a, serviceAccountName: b}", "pod: {imagePullSecrets: [{name: ''}]}",
-		"service: {sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}", "service: {sessionAffinity: None, sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}",
-		// Rejected by the API server.
-		"pod: {ephemeralContainers: [{name: a, image: b}]}", "pod: {activeDeadlineSeconds: 5}", "app: {ports: [{containerPort: 90, protocol: tcp}]}",
-		"deployment: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}", "app: {readinessProbe: {httpGet: {port: '80'}}}",
-		"service: {externalTrafficPolicy: Local}", "service: {healthCheckNodePort: 30999}", "service: {clusterIPs: [None]}",
-	},
-	v1alpha1.ReasonFieldsMutated: { // dropped because a feature gate is off
-		"pod: {os: {name: linux}, containers: [{name: app, lifecycle: {stopSignal: SIGUSR1}}]}",
-	},
-	v1alpha1.ReasonSynced: {
-		"deployment: {metadata: {creationTimestamp: null}, spec: {template: {metadata: {creationTimestamp: null}}}}", "deployment: {spec: {strategy: {rollingUpdate: {maxSurge: '025%', maxUnavailable: 2}}}}",
-		"pod: {serviceAccount: a}", "pod: {serviceAccount: a, serviceAccountName: a}", "pod: {securityContext: {}, ephemeralContainers: []}",
-		"pod: {hostNetwork: true, hostUsers: true, containers: [{name: app, ports: [{containerPort: 9000}]}]}", "pod: {resources: {requests: {cpu: 0.5}}}",
-		"pod: {overhead: {cpu: 1000m}, runtimeClassName: a}", "pod: {priority: 5}", "pod: {nodeName: a, hostAliases: [{ip: 192.0.2.1}]}",
-		"app: {resources: {limits: {cpu: 0.5, memory: 1e3}, requests: {cpu: 0.0001}}}", "app: {resources: {limits: {memory: 0.5Gi, example.com/gpu: '1.0'}}}",
-		"app: {env: [{name: A, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: 1000m}}}]}",
-		"pod: {volumes: [{name: a}, {name: b, emptyDir: {sizeLimit: 0.5}}, {name: c, configMap: {name: a, defaultMode: 0644}}]}",
-		"service: {externalName: a.example.com}", "service: {loadBalancerIP: 192.0.2.1}",
-		"service: {clusterIP: None}", "service: {externalIPs: ['192.0.2.1', '192.0.2.1']}", "service: {ipFamilyPolicy: PreferDualStack}",
-		"service: {loadBalancerIP: '', allocateLoadBalancerNodePorts: null}", "service: {ports: [{name: more, port: 9090, nodePort: 0, targetPort: http}]}",
-	},
-}
-
 // newestUnusualInputs are the unusualInputs for features that are new, or enabled by default, in Kubernetes 1.37.
 var newestUnusualInputs = map[string][]string{
 	v1alpha1.ReasonFieldsMutated: {"pod: {schedulingGroup: {podGroupName: b}}"},
@@ -56,20 +24,6 @@ var newestUnusualInputs = map[string][]string{
 		"pod: {volumes: [{name: a, projected: {sources: [{clusterTrustBundle: {name: a, path: c}}]}}]}",
 		"pod: {volumes: [{name: a, projected: {sources: [{podCertificate: {signerName: a.example.com/b, keyType: ED25519, credentialBundlePath: d}}]}}]}",
 	},
-}
-
-// unusualSpec expands one of the unusualInputs into a complete Application spec.
-func unusualSpec(input string) string {
-	target, fields, _ := strings.Cut(input, ": ")
-	switch target {
-	case "app":
-		input = "deployment: {spec: {template: {spec: {containers: [{name: app, " + fields[1:] + "]}}}}"
-	case "pod":
-		input = "deployment: {spec: {template: {spec: " + fields + "}}}"
-	case "service":
-		input = "service: {spec: " + fields + "}"
-	}
-	return "{image: registry.example/web:1, port: 8080, expose: ClusterIP, " + input + "}"
 }
 
 var _ = Describe("A value that the API server would not store as written", func() {

@@ -19,9 +19,6 @@ const badName = "metadata.name becomes the name of a Service and the value of a 
 // badImage is the message of the CRD rule for spec.image.
 const badImage = "spec.image must not begin or end with white space"
 
-// fixedSelector is the message of the CRD rule that forbids changing spec.selector.
-const fixedSelector = "spec.selector cannot be set, changed or removed while the Deployment exists, because its selector is immutable: keep spec.selector unchanged, or create another Application"
-
 // fixedServiceName is the message of the CRD rule that forbids changing spec.serviceName.
 const fixedServiceName = "spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
 

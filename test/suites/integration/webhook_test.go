@@ -2,15 +2,12 @@ package integration
 
 import (
 	"context"
-	"encoding/json"
 	"encoding/pem"
 	"net/http"
 	"net/http/httptest"
-	"sync/atomic"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	admissionv1 "k8s.io/api/admission/v1"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -53,36 +50,6 @@ var _ = Describe("A validating webhook for Deployments", func() {
 		eventuallySynced(ctx)
 	})
 })
-
-// webhook is a validating webhook whose response a test sets with allow, deny or breakDown.
-type webhook struct {
-	verdict  atomic.Pointer[admissionv1.AdmissionResponse]
-	requests atomic.Int64
-}
-
-// reviews returns the number of admission requests received so far.
-func (w *webhook) reviews() int64 { return w.requests.Load() }
-
-func (w *webhook) allow()     { w.verdict.Store(&admissionv1.AdmissionResponse{Allowed: true}) }
-func (w *webhook) breakDown() { w.verdict.Store(nil) }
-
-// deny makes the webhook reject all requests. If code is 0, the API server chooses the status code.
-func (w *webhook) deny(message string, code int32) {
-	w.verdict.Store(&admissionv1.AdmissionResponse{Result: &metav1.Status{Message: message, Code: code}})
-}
-
-func (w *webhook) ServeHTTP(response http.ResponseWriter, request *http.Request) {
-	w.requests.Add(1)
-	review := &admissionv1.AdmissionReview{}
-	verdict := w.verdict.Load()
-	if err := json.NewDecoder(request.Body).Decode(review); err != nil || verdict == nil {
-		http.Error(response, "out of order", http.StatusInternalServerError)
-		return
-	}
-	review.Response = verdict.DeepCopy()
-	review.Response.UID = review.Request.UID
-	_ = json.NewEncoder(response).Encode(review) // the API server reports an unreadable response
-}
 
 // serveWebhook registers a webhook for the Deployments in the test namespace until the test ends. It initially denies
 // all requests.

@@ -7,18 +7,11 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/test/support/cluster"
 )
-
-// wipe clears an object's managedFields, as some clients do to save space.
-func wipe(ctx context.Context, object client.Object) {
-	GinkgoHelper()
-	Expect(env.MergeYAML(ctx, "wiper", object, "{metadata: {managedFields: [{}]}}")).To(Succeed())
-}
 
 // haveLostOwnership matches an Application that is stalled by these conflicts because the managedFields of the child
 // named by object were cleared.

@@ -3,7 +3,6 @@ package integration
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -203,26 +202,3 @@ var _ = Describe("The conflict policy", func() {
 		Expect(loggedErrors()).To(BeEmpty())
 	})
 })
-
-// codes returns the HTTP status code of each request, in order.
-func codes(requests cluster.Events) []int {
-	var codes []int
-	for _, request := range requests {
-		codes = append(codes, request.Code())
-	}
-	return codes
-}
-
-// loggedErrors returns the error lines in the operator's log that mention the test namespace.
-func loggedErrors() []string {
-	GinkgoHelper()
-	log, err := env.OperatorLog()
-	Expect(err).NotTo(HaveOccurred())
-	var lines []string
-	for line := range strings.Lines(log) {
-		if strings.Contains(line, "\tERROR\t") && strings.Contains(line, namespace) {
-			lines = append(lines, line)
-		}
-	}
-	return lines
-}

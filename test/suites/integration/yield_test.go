@@ -2,59 +2,14 @@ package integration
 
 import (
 	"fmt"
-	"slices"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/types"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/suite"
 )
-
-// appField returns the full path of a field of the main container.
-func appField(path string) string { return `.spec.template.spec.containers[name="app"].` + path }
-
-// editApp changes fields of the Deployment's main container as kubectl edit does.
-func editApp(ctx SpecContext, manager, fields string) {
-	GinkgoHelper()
-	edit(ctx, manager, deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, "+fields+"}]}}}}")
-}
-
-// haveYielded matches an Application whose children match its current generation except for exactly these yielded
-// fields.
-func haveYielded(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
-	var fields []types.GomegaMatcher
-	of := map[string]int{}
-	for _, c := range conflicts {
-		if of[c.Kind]++; of[c.Kind] > 3 { // the message names at most three fields per child
-			continue
-		}
-		fields = append(fields, And(ContainSubstring("%s", c.Field), ContainSubstring("%q", c.Manager)))
-	}
-	return And(
-		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionTrue, v1alpha1.ReasonFieldsYielded, fields...),
-		HaveField("Status.Conflicts", Equal(conflicts)),
-		HaveField("Status.Conditions", Not(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))),
-	)
-}
-
-// expectNoFailures asserts that none of the operator's writes in this test failed, apart from lost races. The operator
-// should predict a failure instead of sending the request.
-func expectNoFailures() {
-	GinkgoHelper()
-	// If the operator is stopped during a write, the API server may receive a truncated request.
-	truncated := func(e cluster.Event) bool { return e.Code() == 500 && e.RequestBody() == "" }
-	Expect(withoutLostRace(writesSince(begin, cluster.WithCode(400, 403, 404, 409, 422, 500), cluster.Except(truncated)))).To(BeEmpty())
-}
-
-// without returns a copy of paths that omits the excluded ones.
-func without(paths []string, excluded ...string) []string {
-	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return slices.Contains(excluded, path) })
-}
 
 var _ = Describe("conflictPolicy Yield", suite.Core, func() {
 	const spec = `{conflictPolicy: Yield, image: "registry.example/web:%d", replicas: 2, port: 8080, expose: ClusterIP, command: [serve],

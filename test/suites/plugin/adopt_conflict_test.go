@@ -1,10 +1,12 @@
 package plugin
 
 import (
+	"fmt"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 var _ = DescribeTable("After a conflict has stopped an adoption, the next release goes out if the user follows", func(ctx SpecContext, args ...string) {
@@ -30,3 +32,39 @@ var _ = DescribeTable("After a conflict has stopped an adoption, the next releas
 	Entry("keep", "keep", "web", "--all", "--yes"),
 	Entry("resolve", "resolve", "web"),
 )
+
+var _ = Describe("A Deployment that kubectl apply created", func() {
+	It("is adopted and updated to the spec by the commands that kubectl application status prints", func(ctx SpecContext) {
+		Expect(env.CreateYAML(ctx, "kubectl-client-side-apply", namespace, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: %s}, spec: {
+ replicas: 3, selector: {matchLabels: {app: web, owner: application-operator}},
+ template: {metadata: {labels: {app: web, owner: application-operator}}, spec: {containers: [{name: app, image: "registry.example/web:old", env: [{name: MODE, value: old}]}]}}}}`, namespace))).To(Succeed())
+		applySpec(ctx, ourSpec)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
+		advised := func(command string) string {
+			GinkgoHelper()
+			next := commandsIn(plugin(ctx, "status", "web").stdout)
+			Expect(next).To(HaveExactElements(HavePrefix("kubectl application " + command)))
+			return next[0]
+		}
+
+		By("adopting, which stops at the values that differ from the spec")
+		adopt := advised("adopt web")
+		blocked := pasteWithInput(ctx, adopt, "y\n")
+		Expect(blocked.code).To(Equal(1))
+		Expect(blocked.stdout).To(ContainSubstring(`is owned by "kubectl-client-side-apply"`))
+		Expect(blocked.stderr).To(ContainSubstring("repeat the command"))
+		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:old"))
+
+		By("resolving the conflicts")
+		resolve := advised("resolve web")
+		Expect(pasteWithInput(ctx, resolve, "T\n").code).NotTo(BeZero(), "resolve must also ask to confirm the spec's other changes")
+		Expect(pasteWithInput(ctx, resolve, "T\ny\n").code).To(BeZero())
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:ours"))
+
+		By("repeating the adoption, and releasing")
+		Expect(pasteWithInput(ctx, adopt, "y\n").stdout).To(ContainSubstring("Total: 1 adopted"))
+		givenSynced(ctx, `{image: "registry.example/web:newer", replicas: 4}`)
+		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:newer"))
+	})
+})

@@ -2,11 +2,15 @@ package plugin
 
 import (
 	"encoding/json"
+	"net/http"
+	"regexp"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/suite"
 )
@@ -71,3 +75,76 @@ func realWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return pluginWrites(m, append(filters,
 		func(e cluster.Event) bool { return e.Query().Get("dryRun") == "" }, cluster.Except(cluster.OnResource("selfsubjectreviews")))...)
 }
+
+// A command's memory must not grow with the number of unrelated objects, so each list must be paged or have a selector.
+var _ = suite.AfterEachAttempt(func() {
+	lists, err := env.Audit().Since(auditStart, cluster.ByUserAgent("kubectl-application/"), cluster.Complete(), cluster.WithVerb("list"))
+	Expect(err).NotTo(HaveOccurred())
+	for _, e := range lists {
+		query := e.Query()
+		Expect(query.Get("limit")+query.Get("fieldSelector")+query.Get("labelSelector")).NotTo(BeEmpty(),
+			"a list request has neither a limit nor a selector: %s", e)
+	}
+})
+
+// isImport reports whether a write creates an imported Application, or sets or removes the consent.
+func isImport(e cluster.Event) bool {
+	if e.ObjectRef.Resource == "applications" {
+		return e.Verb == "patch" && (e.FieldManager() == "kubectl" || e.FieldManager() == toolManager) && e.Code() == http.StatusCreated
+	}
+	var consent struct{ Metadata map[string]any }
+	if json.Unmarshal([]byte(e.RequestBody()), &consent) != nil || len(consent.Metadata) != 2 || consent.Metadata["uid"] == nil {
+		return false
+	}
+	annotations, _ := consent.Metadata["annotations"].(map[string]any)
+	name, exists := annotations[v1alpha1.AnnotationAdopt]
+	return len(annotations) == 1 && exists && e.FieldManager() == adoptionManager &&
+		(name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress"))
+}
+
+// isProtection reports whether a write changes only keep annotations or removes the ApplySet's label, on an object that it identifies by UID.
+func isProtection(e cluster.Event) bool {
+	if e.Verb != "patch" || e.FieldManager() != adoptionManager {
+		return false
+	}
+	if leavesApplySet.MatchString(e.RequestBody()) {
+		return true
+	}
+	isKeep := func(key string) bool {
+		return key == helmPolicy || key == fluxPrune || key == argoOptions || key == argoCompare
+	}
+	var operations []struct{ Op, Path string }
+	if json.Unmarshal([]byte(e.RequestBody()), &operations) == nil {
+		if len(operations) != 3 {
+			return false
+		}
+		uid, test, replace := operations[0], operations[1], operations[2]
+		return uid.Op == "test" && uid.Path == "/metadata/uid" && test.Op == "test" && test.Path == replace.Path &&
+			isKeep(strings.ReplaceAll(strings.TrimPrefix(replace.Path, "/metadata/annotations/"), "~1", "/"))
+	}
+	var applied struct {
+		APIVersion, Kind string
+		Metadata         struct {
+			Name, Namespace, UID string
+			Annotations          map[string]string
+		}
+	}
+	decoder := json.NewDecoder(strings.NewReader(e.RequestBody()))
+	if decoder.DisallowUnknownFields(); decoder.Decode(&applied) != nil {
+		return false
+	}
+	for key := range applied.Metadata.Annotations {
+		if !isKeep(key) {
+			return false
+		}
+	}
+	return applied.Metadata.UID != ""
+}
+
+// endsRestoreWait reports whether a write only removes Velero's label from an Application with a known UID.
+func endsRestoreWait(e cluster.Event) bool {
+	body := regexp.MustCompile(`^{"metadata":{"uid":"[^"]+","labels":{"` + restoreLabel + `":null}}}$`)
+	return e.ObjectRef.Resource == "applications" && body.MatchString(e.RequestBody())
+}
+
+var leavesApplySet = regexp.MustCompile(`^\{"metadata":\{"uid":"[^"]+","labels":\{"applyset.kubernetes.io/part-of":null}}}$`)

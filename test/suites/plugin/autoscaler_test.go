@@ -31,3 +31,26 @@ var _ = Describe("With spec.autoscaling,", func() {
 		Expect(get(ctx, &autoscalingv2.HorizontalPodAutoscaler{}).Spec.MaxReplicas).To(BeEquivalentTo(6))
 	})
 })
+
+var _ = Describe("An autoscaler that competes with spec.replicas", func() {
+	It("is reported by the status command before it scales, and by the operator afterwards", func(ctx SpecContext) {
+		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
+		kubectlInNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
+		Expect(succeeds(ctx, "status", "web")).To(ContainSubstring("HorizontalPodAutoscaler scaler and the spec both set the replicas"))
+
+		scale(ctx, "k3s", 3)
+		givenSynced(ctx, `{image: "a:1", replicas: 3}`)
+		Expect(syncedMessage(ctx)).To(ContainSubstring("An autoscaler also sets the replicas of Deployment web"))
+		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
+		scale(ctx, "k3s", 4)
+		expectNextRelease(ctx, "")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+	})
+
+	It("gets the count from the keep command under the name that it has on GKE", func(ctx SpecContext) {
+		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
+		scale(ctx, "vpa-recommender", 3)
+		succeeds(ctx, "keep", "web", "--all", "--yes")
+		Expect(theApplication(ctx).Spec.Replicas).To(BeNil())
+	})
+})

@@ -3,74 +3,14 @@ package plugin
 import (
 	"context"
 	"fmt"
-	"strconv"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/suite"
 )
-
-const (
-	imageField = `.spec.template.spec.containers[name="app"].image`
-	modeField  = `.spec.template.spec.containers[name="app"].env[name="MODE"].value`
-	flagField  = `.spec.template.spec.containers[name="app"].env[name="FLAG"].value`
-	ourSpec    = `{image: "registry.example/web:ours", replicas: 2, env: [{name: FIRST, value: x}, {name: MODE, value: it's ours}, {name: FLAG, value: ''}]}`
-)
-
-// A conflictCause is a write by another manager that conflicts with ourSpec, and the conflict that the plugin must report.
-type conflictCause struct {
-	provoke       func(ctx context.Context)
-	field, owner  string
-	desired, live any
-}
-
-var (
-	scaled = conflictCause{
-		provoke: func(ctx context.Context) { scale(ctx, "kubectl", 5) },
-		field:   ".spec.replicas", owner: "kubectl Update scale", desired: 2.0, live: 5.0,
-	}
-	imageSet = conflictCause{
-		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-set", theDeployment(ctx),
-				`{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`)
-		},
-		field: imageField, owner: "kubectl-set Update ", desired: "registry.example/web:ours", live: "registry.example/web:theirs",
-	}
-	variableEdited = conflictCause{
-		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-edit", theDeployment(ctx),
-				`{spec: {template: {spec: {containers: [{name: app, env: [{name: MODE, value: 'it''s "theirs"'}]}]}}}}`)
-		},
-		field: modeField, owner: "kubectl-edit Update ", desired: "it's ours", live: `it's "theirs"`,
-	}
-	emptyValueFilled = conflictCause{
-		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-set", theDeployment(ctx),
-				`{spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: theirs}]}]}}}}`)
-		},
-		field: flagField, owner: "kubectl-set Update ", desired: "", live: "theirs",
-	}
-	helmApplied = conflictCause{
-		provoke: func(ctx context.Context) {
-			Expect(env.ApplyYAML(ctx, "helm", namespace, `
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
- spec: {replicas: 7, template: {spec: {containers: [{name: app, imagePullPolicy: Always}]}}}}`, client.ForceOwnership)).To(Succeed())
-		},
-		field: ".spec.replicas", owner: "helm Apply ", desired: 2.0, live: 7.0,
-	}
-)
-
-// setUp creates an Application, provokes the conflict on its Deployment, and waits until the operator reports it.
-func (q conflictCause) setUp(ctx context.Context, spec string) {
-	GinkgoHelper()
-	givenSynced(ctx, spec)
-	q.provoke(ctx)
-	awaitConflicts(ctx)
-}
 
 var _ = Describe("kubectl application conflicts", suite.Core, func() {
 	It("prints that there are no conflicts, and exits with 0, if the Application has none", func(ctx SpecContext) {
@@ -215,35 +155,3 @@ var _ = Describe("kubectl application conflicts", suite.Core, func() {
 		Expect(r.stderr).To(ContainSubstring(`you may not list applications.application.mycompany.io in namespace "` + namespace + `"`))
 	})
 })
-
-// findResolution returns the first resolution whose description starts with prefix, or fails the spec.
-func findResolution(resolutions []resolution, prefix string) resolution {
-	GinkgoHelper()
-	for _, r := range resolutions {
-		if strings.HasPrefix(r.Description, prefix) {
-			return r
-		}
-	}
-	Fail(fmt.Sprintf("no resolution starts with %q among %v", prefix, resolutions))
-	return resolution{}
-}
-
-// liveValue returns the Deployment's value of imageField, modeField or flagField, or its replicas for any other field.
-func liveValue(ctx context.Context, field string) any {
-	GinkgoHelper()
-	deployment := theDeployment(ctx)
-	container := deployment.Spec.Template.Spec.Containers[0]
-	switch field {
-	case imageField:
-		return container.Image
-	case modeField, flagField:
-		for _, variable := range container.Env {
-			if strings.Contains(field, strconv.Quote(variable.Name)) {
-				return variable.Value
-			}
-		}
-		return nil
-	default:
-		return *deployment.Spec.Replicas
-	}
-}

@@ -9,12 +9,11 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/suite"
 )
@@ -292,32 +291,28 @@ var _ = Describe("The diff command", suite.Core, func() {
 	})
 })
 
-var _ = Describe("The render command", suite.Core, func() {
-	It("prints the objects that the operator applies, so applying them under its manager name changes nothing", func(ctx SpecContext) {
-		givenSynced(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
-		// Compare only the generation and the operator's entry with its time, because controllers may write other
-		// fields meanwhile.
-		claim := func(object client.Object) []any {
-			owned := slices.DeleteFunc(entries(object), func(e managedfields.Entry) bool { return e.Manager != operator })
-			Expect(owned).To(HaveLen(1))
-			return []any{object.GetGeneration(), owned[0].Time, owned[0].Fields.String()}
-		}
-		before := [][]any{claim(theDeployment(ctx)), claim(theService(ctx))}
-		live := kubectl(ctx, "", "get", "applications.application.mycompany.io", "web", "--output=yaml", "--namespace="+namespace).stdout
-		rendered := pluginWithInput(ctx, live, "render", "--filename=-")
-		Expect(rendered.code).To(BeZero(), rendered.stderr)
-		applied := kubectl(ctx, rendered.stdout, "apply", "--server-side", "--field-manager=application-operator", "--filename=-")
-		Expect(applied.code).To(BeZero(), applied.stderr)
-		Expect([][]any{claim(theDeployment(ctx)), claim(theService(ctx))}).To(Equal(before))
-	})
-
-	It("prints valid manifests without access to a cluster", func(ctx SpecContext) {
-		rendered := kubectl(ctx, manifest("{image: 'registry.example/web:1', port: 80, expose: NodePort}"),
-			"application", "render", "--filename=-", "--kubeconfig=/dev/null")
-		Expect(rendered.code).To(BeZero(), rendered.stderr)
-		Expect(rendered.stdout).NotTo(ContainSubstring("\n  ownerReferences:"))
-		applied := kubectl(ctx, rendered.stdout, "apply", "--server-side", "--field-manager=application-operator", "--dry-run=server", "--filename=-")
-		Expect(applied.code).To(BeZero(), applied.stderr)
-		Expect(applied.stdout).To(ContainSubstring("deployment.apps/web serverside-applied (server dry run)\nservice/web serverside-applied (server dry run)\n"))
+var _ = Describe("A field that a mutating webhook changes on each write", func() {
+	It("is not shown as a difference by the diff command, which explains why", func(ctx SpecContext) {
+		webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+			response := &admissionv1.AdmissionResponse{Allowed: true}
+			if request.Kind.Kind == "Deployment" {
+				kind := admissionv1.PatchTypeJSONPatch
+				response.PatchType, response.Patch = &kind,
+					[]byte(`[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "mirror.example/web:1"}]`)
+			}
+			return response
+		})
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(webhook.Close)
+		Eventually(ctx, func(ctx context.Context) (string, error) {
+			return env.Kubectl(ctx, "create", "deployment", "probe", "--namespace="+namespace,
+				"--image=registry.example/web:1", "--dry-run=server", "--output=yaml")
+		}).Should(ContainSubstring("mirror.example"))
+		givenSynced(ctx, `{image: "registry.example/web:1"}`)
+		r := plugin(ctx, "diff", "web") // concurrent writes of the Deployment controller must not show either
+		Expect(r.code).To(BeZero(), r.stdout)
+		Expect(r.stdout).To(BeEmpty())
+		Expect(r.stderr).To(ContainSubstring("a webhook or policy overrides"))
+		Expect(r.stderr).To(ContainSubstring(imageField))
 	})
 })

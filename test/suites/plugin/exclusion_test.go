@@ -2,100 +2,11 @@ package plugin
 
 import (
 	"context"
-	"fmt"
-	"slices"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
-
-// An exclusion is a write by another manager that sets a field which is mutually exclusive with a desired field. The
-// desired field itself has no other owner.
-type exclusion struct {
-	spec    string
-	provoke func(ctx context.Context)
-	// excludes is the path of the desired field, and desired is its value.
-	excludes string
-	desired  any
-	// read returns the live state, which must equal afterKeep or afterTake once the conflict has ended.
-	read                 func(ctx context.Context) any
-	afterKeep, afterTake any
-	// otherPort, if set, returns the port of the child that was not edited, which must stay 8080.
-	otherPort func(ctx context.Context) int32
-}
-
-func servicePort(ctx context.Context) int32 { return theService(ctx).Spec.Ports[0].Port }
-
-func containerPort(ctx context.Context) int32 { return theContainer(ctx).Ports[0].ContainerPort }
-
-const containerApp = `.spec.template.spec.containers[name="app"]`
-
-var (
-	portEdited = exclusion{
-		spec: `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`,
-		provoke: func(ctx context.Context) {
-			paste(ctx, `KUBE_EDITOR="sed -i -e 's/port: 8080/port: 9090/'" kubectl edit service/web --namespace=`+namespace)
-		},
-		excludes:  `.spec.ports[port=8080,protocol="TCP"]`,
-		desired:   map[string]any{"name": "app", "port": 8080.0, "targetPort": "app"},
-		read:      func(ctx context.Context) any { return servicePort(ctx) },
-		afterKeep: 9090, afterTake: 8080,
-		otherPort: containerPort,
-	}
-	containerPortEdited = exclusion{
-		spec: `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`,
-		provoke: func(ctx context.Context) {
-			paste(ctx, `KUBE_EDITOR="sed -i -e 's/containerPort: 8080/containerPort: 9090/'" kubectl edit deployment/web --namespace=`+namespace)
-		},
-		excludes:  containerApp + `.ports[containerPort=8080,protocol="TCP"]`,
-		desired:   map[string]any{"name": "app", "containerPort": 8080.0},
-		read:      func(ctx context.Context) any { return containerPort(ctx) },
-		afterKeep: 9090,
-		otherPort: servicePort,
-	}
-	sourceForValue = exclusion{
-		spec: ourSpec,
-		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-edit", theDeployment(ctx),
-				`{spec: {template: {spec: {containers: [{name: app, env: [{name: MODE, value: null, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}]}}}}`)
-		},
-		excludes: modeField, desired: "it's ours",
-		read: func(ctx context.Context) any {
-			variable := theContainer(ctx).Env[1]
-			return []any{variable.Value, variable.ValueFrom != nil}
-		},
-		afterKeep: []any{"", true}, afterTake: []any{"it's ours", false},
-	}
-	otherHandler = exclusion{
-		spec: `{image: "registry.example/web:ours", livenessProbe: {httpGet: {path: /, port: 8080}}}`,
-		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-edit", theDeployment(ctx),
-				`{spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: null, exec: {command: ["true"]}}}]}}}}`)
-		},
-		excludes: containerApp + ".livenessProbe.httpGet", desired: map[string]any{"path": "/", "port": 8080.0},
-		read: func(ctx context.Context) any {
-			probe := theContainer(ctx).LivenessProbe
-			return []any{probe.Exec != nil, probe.HTTPGet != nil}
-		},
-		afterKeep: []any{true, false},
-	}
-)
-
-// partialPorts is a spec whose spec.service adds a TCP and a UDP port with the same number.
-const partialPorts = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP,
- service: {spec: {ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}]}}}`
-
-func portsOf(ctx context.Context) any {
-	var ports []string
-	for _, port := range theService(ctx).Spec.Ports {
-		ports = append(ports, fmt.Sprintf("%s %d %s", port.Name, port.Port, port.Protocol))
-	}
-	slices.Sort(ports)
-	return strings.Join(ports, ", ")
-}
 
 // portOfPartialEdited changes the UDP port of partialPorts, which has the same number as its TCP port.
 var portOfPartialEdited = exclusion{
@@ -153,8 +64,3 @@ var _ = Describe("Another manager's field that is mutually exclusive with a desi
 		Entry("keeping another handler of a probe", otherHandler, "KeepLive", 0),
 	)
 })
-
-func theContainer(ctx context.Context) corev1.Container {
-	GinkgoHelper()
-	return theDeployment(ctx).Spec.Template.Spec.Containers[0]
-}

@@ -13,28 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// givenHandled applies a spec, and waits until the operator has reported on it, whatever the result.
-func givenHandled(ctx context.Context, spec string) {
-	GinkgoHelper()
-	applySpec(ctx, spec)
-	Eventually(ctx, synced).ShouldNot(Equal(metav1.ConditionUnknown))
-}
-
-// absorbing returns a spec with these fields and hotfixPolicy Absorb.
-func absorbing(fields string) string { return "{hotfixPolicy: Absorb, " + fields + "}" }
-
 func haveConflictOn(suffix string) OmegaMatcher {
 	return HaveField("Status.Conflicts", ConsistOf(HaveField("Field", HaveSuffix(suffix))))
 }
-
-const (
-	adoptableMetadata   = "metadata: {name: web, annotations: {application.mycompany.io/adopt: web}}"
-	adoptableDeployment = `{apiVersion: apps/v1, kind: Deployment, ` + adoptableMetadata + `, spec: {selector: {matchLabels: {app: web}},
-  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: "a:1", env: [{name: A, value: a}, {name: B, value: b}]}]}}}}`
-	proxiedService = `{apiVersion: v1, kind: Service, ` + adoptableMetadata + `,
-  spec: {selector: {app: web}, ports: [{name: http, port: 8080, targetPort: 4180}]}}`
-	adoptingFields = "image: a:1, selector: {matchLabels: {app: web}}, "
-)
 
 var _ = Describe("Another manager's value stays", func() {
 	It("if an adopted Service targets a proxy", func(ctx SpecContext) {

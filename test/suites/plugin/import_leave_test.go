@@ -2,9 +2,7 @@ package plugin
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,61 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"mycompany.io/application-operator/test/support/cluster"
 )
-
-const (
-	adoptionManager = "application-adoption"
-
-	helmPolicy  = "helm.sh/resource-policy"
-	fluxPrune   = "kustomize.toolkit.fluxcd.io/prune"
-	argoOptions = "argocd.argoproj.io/sync-options"
-	argoCompare = "argocd.argoproj.io/compare-options"
-
-	helmMarks = "annotations: {meta.helm.sh/release-name: shop}"
-)
-
-var leavesApplySet = regexp.MustCompile(`^\{"metadata":\{"uid":"[^"]+","labels":\{"applyset.kubernetes.io/part-of":null}}}$`)
-
-// isProtection reports whether a write changes only keep annotations or removes the ApplySet's label, on an object that it identifies by UID.
-func isProtection(e cluster.Event) bool {
-	if e.Verb != "patch" || e.FieldManager() != adoptionManager {
-		return false
-	}
-	if leavesApplySet.MatchString(e.RequestBody()) {
-		return true
-	}
-	isKeep := func(key string) bool {
-		return key == helmPolicy || key == fluxPrune || key == argoOptions || key == argoCompare
-	}
-	var operations []struct{ Op, Path string }
-	if json.Unmarshal([]byte(e.RequestBody()), &operations) == nil {
-		if len(operations) != 3 {
-			return false
-		}
-		uid, test, replace := operations[0], operations[1], operations[2]
-		return uid.Op == "test" && uid.Path == "/metadata/uid" && test.Op == "test" && test.Path == replace.Path &&
-			isKeep(strings.ReplaceAll(strings.TrimPrefix(replace.Path, "/metadata/annotations/"), "~1", "/"))
-	}
-	var applied struct {
-		APIVersion, Kind string
-		Metadata         struct {
-			Name, Namespace, UID string
-			Annotations          map[string]string
-		}
-	}
-	decoder := json.NewDecoder(strings.NewReader(e.RequestBody()))
-	if decoder.DisallowUnknownFields(); decoder.Decode(&applied) != nil {
-		return false
-	}
-	for key := range applied.Metadata.Annotations {
-		if !isKeep(key) {
-			return false
-		}
-	}
-	return applied.Metadata.UID != ""
-}
 
 // deployCompanions applies the objects of withCompanions as a deployment tool does, each with additional metadata.
 func deployCompanions(ctx context.Context, manager, metadata string) {

@@ -1,59 +1,11 @@
 package plugin
 
 import (
-	"context"
 	"fmt"
-	"path/filepath"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-
-	"mycompany.io/application-operator/test/support/harness"
 )
-
-// withCompanions is a Deployment with the operator's default selector, pod labels and container name, a Service of another name, an
-// autoscaler and a disruption budget.
-const withCompanions = `
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web, owner: application-operator}}, template: {
-  metadata: {labels: {app: web, owner: application-operator, app.kubernetes.io/name: web, app.kubernetes.io/instance: web, app.kubernetes.io/managed-by: application-operator}},
-  spec: {containers: [{name: app, image: "a:1", ports: [{name: app, containerPort: 80}]}]}}}}
----
-{apiVersion: v1, kind: Service, metadata: {name: front}, spec: {selector: {app: web}, ports: [{port: 80}]}}
----
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
-  spec: {maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}
----
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web},
-  spec: {maxUnavailable: 1, selector: {matchLabels: {app: web, owner: application-operator}}}}
-`
-
-// withNamedPort needs spec.portName and spec.servicePort, or else spec.expose without spec.port.
-const withNamedPort = `
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: api}, spec: {selector: {matchLabels: {app: api, owner: application-operator}}, template: {
-  metadata: {labels: {app: api, owner: application-operator, app.kubernetes.io/name: api, app.kubernetes.io/instance: api, app.kubernetes.io/managed-by: application-operator}},
-  spec: {containers: [{name: app, image: "a:1", ports: [{name: http, containerPort: 8080}]}]}}}}
----
-{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: api, owner: application-operator}, ports: [{name: http, port: 80, targetPort: http}]}}
-`
-
-// switchToRelease points env and namespace, for the rest of the spec, at a new cluster that has the CRD of a recorded
-// release and no operator.
-func switchToRelease(ctx context.Context, release string) {
-	GinkgoHelper()
-	older, err := harness.Start(ctx, harness.Options{Shipped: true, Manifests: filepath.Join("..", "upgrade", "testdata", release, "install.yaml")})
-	Expect(err).NotTo(HaveOccurred())
-	suiteEnv, suiteNamespace := env, namespace
-	DeferCleanup(func() {
-		env, namespace = suiteEnv, suiteNamespace
-		Expect(older.Stop()).To(Succeed())
-	})
-	env = older
-	namespace, err = env.CreateNamespace(ctx)
-	Expect(err).NotTo(HaveOccurred())
-	Eventually(ctx, func(ctx context.Context) int {
-		return kubectl(ctx, "", "get", "--raw=/openapi/v3/apis/application.mycompany.io/v1alpha1").code
-	}).Should(BeZero())
-}
 
 var _ = DescribeTable("An import uses only the fields that the cluster's CRD has", func(ctx SpecContext, release string, hasNames bool) {
 	switchToRelease(ctx, release)

@@ -2,9 +2,7 @@ package plugin
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,105 +10,14 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	apitypes "k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/cluster"
 )
-
-// shop is a Deployment and a Service whose names, ports and selector differ from the operator's defaults.
-const shop = `
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: web
-  labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: Helm}
-  annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: default}
-spec:
-  replicas: 2
-  selector: {matchLabels: {app.kubernetes.io/name: shop}}
-  template:
-    metadata:
-      labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: Helm}
-    spec:
-      initContainers:
-      - {name: migrate, image: 'registry.example/shop:1', args: [migrate]}
-      containers:
-      - {name: proxy, image: 'registry.example/proxy:3', ports: [{name: admin, containerPort: 9901}]}
-      - name: server
-        image: registry.example/shop:1
-        env: [{name: MODE, value: live}, {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-        ports: [{name: metrics, containerPort: 9102}, {name: http, containerPort: 8080}]
-        readinessProbe: {httpGet: {path: /ready, port: http}}
-        volumeMounts: [{name: tmp, mountPath: /tmp}, {name: settings, mountPath: /etc/shop}]
-      volumes:
-      - {name: tmp, emptyDir: {}}
-      - {name: settings, configMap: {name: shop, optional: true}}
----
-apiVersion: v1
-kind: Service
-metadata: {name: web, labels: {app.kubernetes.io/name: shop}}
-spec:
-  selector: {app.kubernetes.io/name: shop}
-  ports: [{name: web, port: 80, targetPort: http}]
-`
-
-// hpa is an autoscaler for the Deployment of shop. It never scales, because the test cluster has no metrics.
-const hpa = `
----
-apiVersion: autoscaling/v1
-kind: HorizontalPodAutoscaler
-metadata: {name: web}
-spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 9}
-`
-
-// awaitTwoReplicas waits until the Deployment has two available pods, so that a later rollout can be distinguished from
-// the first.
-func awaitTwoReplicas(ctx context.Context) {
-	GinkgoHelper()
-	Eventually(ctx, func(ctx context.Context) int32 { return theDeployment(ctx).Status.AvailableReplicas }).Should(BeEquivalentTo(2))
-}
-
-// replicaSets returns the UIDs of the ReplicaSets in the spec's namespace.
-func replicaSets(ctx context.Context) []apitypes.UID {
-	GinkgoHelper()
-	list := &appsv1.ReplicaSetList{}
-	Expect(env.Client.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
-	uids := make([]apitypes.UID, 0, len(list.Items))
-	for _, item := range list.Items {
-		uids = append(uids, item.UID)
-	}
-	return uids
-}
-
-func mustKubectl(ctx context.Context, args ...string) {
-	GinkgoHelper()
-	r := kubectl(ctx, "", append(args, "--namespace="+namespace)...)
-	Expect(r.code).To(BeZero(), r.stderr)
-}
-
-func createDeployment(ctx context.Context, name string) {
-	GinkgoHelper()
-	mustKubectl(ctx, "create", "deployment", name, "--image=registry.example/web:1")
-}
-
-// expectRelease gives an Application a new image, and waits until the operator has applied it.
-func expectRelease(ctx context.Context, name string) {
-	GinkgoHelper()
-	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
-	Eventually(ctx, func(g Gomega, ctx context.Context) {
-		g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(app), app)).To(Succeed())
-		g.Expect(app.Status.Conditions).To(ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced),
-			HaveField("Reason", v1alpha1.ReasonSynced), HaveField("ObservedGeneration", app.Generation))))
-	}).Should(Succeed())
-}
 
 var _ = Describe("The import command", func() {
 	DescribeTable("adopts live objects without changing them, and later spec changes roll out", withControllers, func(ctx SpecContext, args ...string) {
@@ -547,21 +454,3 @@ var _ = Describe("The export command", func() {
 		Expect(replicaSets(ctx)).To(Equal(before), "the export must not start a rollout")
 	})
 })
-
-// toolManager is the field manager that specs pass to import --field-manager, in place of the default, kubectl.
-const toolManager = "helm"
-
-// isImport reports whether a write creates an imported Application, or sets or removes the consent.
-func isImport(e cluster.Event) bool {
-	if e.ObjectRef.Resource == "applications" {
-		return e.Verb == "patch" && (e.FieldManager() == "kubectl" || e.FieldManager() == toolManager) && e.Code() == http.StatusCreated
-	}
-	var consent struct{ Metadata map[string]any }
-	if json.Unmarshal([]byte(e.RequestBody()), &consent) != nil || len(consent.Metadata) != 2 || consent.Metadata["uid"] == nil {
-		return false
-	}
-	annotations, _ := consent.Metadata["annotations"].(map[string]any)
-	name, exists := annotations[v1alpha1.AnnotationAdopt]
-	return len(annotations) == 1 && exists && e.FieldManager() == adoptionManager &&
-		(name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress"))
-}

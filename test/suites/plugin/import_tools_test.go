@@ -9,35 +9,9 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/types"
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
-)
-
-const threeReplicas = `---
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3, selector: {matchLabels: {app: web}},
- template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: 'registry.example/web:1'}]}}}}`
-
-// toolWrite replays one write of a tool or a person to the Deployment.
-type toolWrite func(ctx context.Context)
-
-// The writes of py-kube-downscaler 26.4.0, GoKubeDownscaler 1.3.4, kube-green 0.7.1, Flagger 1.44.0 and Argo Rollouts 1.9.1.
-var (
-	pyDownscalerSleeps = merges("new-pykube", "{metadata: {annotations: {downscaler/original-replicas: '3'}}, spec: {replicas: 0}}")
-	pyDownscalerWakes  = merges("new-pykube", "{metadata: {annotations: {downscaler/original-replicas: null}}, spec: {replicas: 3}}")
-	goDownscalerSleeps = puts("gokubedownscaler", func(d *appsv1.Deployment) {
-		metav1.SetMetaDataAnnotation(&d.ObjectMeta, "downscaler/original-replicas", "3")
-		d.Spec.Replicas = new(int32(0))
-	})
-	goDownscalerWakes = puts("gokubedownscaler", func(d *appsv1.Deployment) {
-		delete(d.Annotations, "downscaler/original-replicas")
-		d.Spec.Replicas = new(int32(3))
-	})
-	kubeGreenWakes    = merges("manager", "{spec: {replicas: 3}}")
-	flaggerRests      = merges("flagger", "{spec: {replicas: 0}}")
-	flaggerAnalyses   = merges("flagger", "{spec: {replicas: 2}}")
-	rolloutsTakesOver = puts("rollouts-controller", func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) })
 )
 
 // kubeGreenSleeps applies the whole live object with force, so that kube-green shares every field.
@@ -51,26 +25,6 @@ func kubeGreenSleeps(ctx context.Context) {
 	whole, err := yaml.Marshal(d)
 	Expect(err).NotTo(HaveOccurred())
 	Expect(env.ApplyYAML(ctx, "kube-green", namespace, string(whole), client.ForceOwnership)).To(Succeed())
-}
-
-func merges(manager, patch string) toolWrite {
-	return func(ctx context.Context) {
-		Expect(env.MergeYAML(ctx, manager, theDeployment(ctx), patch)).To(Succeed())
-	}
-}
-
-func puts(manager string, change func(*appsv1.Deployment)) toolWrite {
-	return func(ctx context.Context) {
-		Eventually(func() error {
-			d := theDeployment(ctx)
-			change(d)
-			return env.Client.Update(ctx, d, client.FieldOwner(manager))
-		}).Should(Succeed())
-	}
-}
-
-func scalesTo(manager string, replicas int32) toolWrite {
-	return func(ctx context.Context) { scale(ctx, manager, replicas) }
 }
 
 func appliesReplicas(manager string, replicas int) toolWrite {
@@ -103,13 +57,6 @@ func hasCount(replicas int) types.GomegaMatcher {
 	return ContainSubstring("\n  replicas: %d\n", replicas)
 }
 
-var (
-	commentBreak    = regexp.MustCompile(`\n *# `)
-	selectorComment = regexp.MustCompile(`(?m)^  # In a renamed copy.*\n`)
-	warningLine     = regexp.MustCompile(`(?m)^Warning: .*$`)
-	imageLine       = regexp.MustCompile(`(?m)^  image: .*$`)
-)
-
 // releaseFile applies an imported file with a new tag. The Deployment must get the tag, and have this replica count.
 func releaseFile(ctx context.Context, file string, tag int, replicas int32) {
 	GinkgoHelper()
@@ -119,18 +66,6 @@ func releaseFile(ctx context.Context, file string, tag int, replicas int32) {
 	released := theDeployment(ctx).Spec
 	Expect(released.Template.Spec.Containers[0].Image).To(Equal(image))
 	Expect(released.Replicas).To(HaveValue(Equal(replicas)))
-}
-
-func givenWrites(ctx context.Context, creator string, writes ...toolWrite) {
-	GinkgoHelper()
-	if creator == "" {
-		mustKubectl(ctx, "apply", "--filename="+writeFile(threeReplicas))
-	} else {
-		Expect(env.CreateYAML(ctx, creator, namespace, threeReplicas)).To(Succeed())
-	}
-	for _, write := range writes {
-		write(ctx)
-	}
 }
 
 var _ = Describe("An import beside another tool", func() {

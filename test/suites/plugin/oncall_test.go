@@ -14,9 +14,6 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// podValues are the values in which the releases of a journey differ.
-type podValues struct{ image, mode, memory string }
-
 var (
 	goodRelease      = podValues{image: "shop:1", mode: "one", memory: "100Mi"}
 	correctedRelease = podValues{image: "shop:3", mode: "three", memory: "300Mi"}

@@ -1,8 +1,7 @@
 package plugin
 
 import (
-	"context"
-	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,53 +14,6 @@ import (
 
 	"mycompany.io/application-operator/test/support/suite"
 )
-
-// ownerList is the output of "owners --output=json". It is declared here, from the documentation, so that a change of
-// the plugin's own types breaks the test.
-type ownerList struct {
-	Items []struct {
-		APIVersion, Kind, Namespace, Name string
-		Fields                            []struct {
-			Path     string
-			Value    any
-			Redacted bool
-			Owners   []fieldOwner
-		}
-		Absent   []struct{ Path string }
-		Problems []string
-	}
-}
-
-type fieldOwner struct{ Manager, Operation, Subresource, APIVersion, Time string }
-
-// ownersOf returns the owners of each field as "MANAGER OPERATION[ SUBRESOURCE]", by path.
-func (l ownerList) ownersOf(kind string) map[string][]string {
-	owners := map[string][]string{}
-	for _, item := range l.Items {
-		if item.Kind != kind {
-			continue
-		}
-		for _, field := range item.Fields {
-			owners[field.Path] = nil
-			for _, o := range field.Owners {
-				owners[field.Path] = append(owners[field.Path], strings.TrimSpace(o.Manager+" "+o.Operation+" "+o.Subresource))
-			}
-		}
-	}
-	return owners
-}
-
-func listOwners(ctx context.Context, args ...string) ownerList {
-	GinkgoHelper()
-	return readOwners(succeeds(ctx, append([]string{"owners", "--output=json"}, args...)...))
-}
-
-func readOwners(output string) ownerList {
-	GinkgoHelper()
-	var list ownerList
-	Expect(json.Unmarshal([]byte(output), &list)).To(Succeed(), output)
-	return list
-}
 
 const (
 	byOperator = "application-operator Apply"
@@ -205,5 +157,23 @@ var _ = Describe("The owners command", suite.Core, func() {
 			Expect(r.stdout).To(BeEmpty())
 			Expect(r.stderr).To(HavePrefix("error: " + test.want))
 		}
+	})
+})
+
+var _ = Describe("On objects of any kind,", func() {
+	It("the owners command with --type finds a manually edited object in a list of several pages", func(ctx SpecContext) {
+		for i := range 120 {
+			Expect(env.ApplyYAML(ctx, "git", namespace,
+				fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%d, labels: {tier: a}}, data: {a: x}}", i))).To(Succeed())
+		}
+		Expect(env.ApplyYAML(ctx, "git", namespace, configMapManifest("{a: x}"))).To(Succeed())
+		edit(ctx, "kubectl-edit", get(ctx, &corev1.ConfigMap{}), "{data: {a: edited}}")
+
+		table := succeeds(ctx, "owners", "--type=cm", "--manager=kubectl*", "--output=table")
+		Expect(table).To(MatchRegexp(`^OBJECT +MANAGER +OPERATION +AGE +FIELDS\nconfigmap/web +kubectl-edit +Update +\w+ +\.data\.a\n$`))
+		Expect(succeeds(ctx, "owners", "--type=cm", "-A", "--manager=*-edit", "--output=table")).To(MatchRegexp(namespace + " +configmap/web"))
+		Expect(strings.Count(succeeds(ctx, "owners", "--type=cm", "-l", "tier=a", "--output=table"), "configmap/")).To(Equal(120))
+		Expect(listOwners(ctx, "--type=cm", "--manager=git").Items).To(HaveLen(120))
+		Expect(listOwners(ctx, "--type=cm", "--manager=unknown").Items).To(BeEmpty())
 	})
 })

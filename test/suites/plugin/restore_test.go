@@ -2,13 +2,11 @@ package plugin
 
 import (
 	"context"
-	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/manual"
 )
 
@@ -152,9 +150,3 @@ var _ = Describe("A restore by Velero while the operator runs", withControllers,
 		Eventually(ctx, readyEndpoints).Should(HaveKeyWithValue("web/app", int32(80)))
 	})
 })
-
-// endsRestoreWait reports whether a write only removes Velero's label from an Application with a known UID.
-func endsRestoreWait(e cluster.Event) bool {
-	body := regexp.MustCompile(`^{"metadata":{"uid":"[^"]+","labels":{"` + restoreLabel + `":null}}}$`)
-	return e.ObjectRef.Resource == "applications" && body.MatchString(e.RequestBody())
-}

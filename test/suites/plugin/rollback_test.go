@@ -1,13 +1,12 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -21,62 +20,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-)
-
-// releaseRevision applies a spec and waits until the Deployment controller has created its ReplicaSet.
-func releaseRevision(ctx context.Context, spec string) {
-	GinkgoHelper()
-	givenSynced(ctx, spec)
-	awaitReplicaSet(ctx)
-}
-
-// awaitReplicaSet waits until the Deployment's pod template is its newest revision, and returns that revision's number.
-func awaitReplicaSet(ctx context.Context) (number int64) {
-	GinkgoHelper()
-	Eventually(ctx, func(g Gomega, ctx context.Context) {
-		app, deployment, list := theApplication(ctx), theDeployment(ctx), &appsv1.ReplicaSetList{}
-		g.Expect(app.Status.ObservedGeneration).To(Equal(app.Generation))
-		g.Expect(deployment.Status.ObservedGeneration).To(Equal(deployment.Generation))
-		g.Expect(env.Client.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
-		g.Expect(list.Items).NotTo(BeEmpty())
-		newest := slices.MaxFunc(list.Items, func(a, b appsv1.ReplicaSet) int { return cmp.Compare(revisionNumber(&a), revisionNumber(&b)) })
-		delete(newest.Spec.Template.Labels, appsv1.DefaultDeploymentUniqueLabelKey)
-		g.Expect(newest.Spec.Template).To(BeComparableTo(deployment.Spec.Template))
-		number = revisionNumber(&newest)
-	}).Should(Succeed())
-	return number
-}
-
-func revisionNumber(replicaSet *appsv1.ReplicaSet) int64 {
-	number, _ := strconv.ParseInt(replicaSet.Annotations["deployment.kubernetes.io/revision"], 10, 64)
-	return number
-}
-
-// awaitHistory waits until the operator has recorded that the Deployment's pod template rolled out, and returns its revision.
-func awaitHistory(ctx context.Context) int64 {
-	GinkgoHelper()
-	number := awaitReplicaSet(ctx)
-	Eventually(ctx, theApplication).Should(HaveField("Status.History", ContainElement(HaveField("Number", number))))
-	return number
-}
-
-// releaseWorkingRevision applies a spec and waits until it is in the history.
-func releaseWorkingRevision(ctx context.Context, spec string) {
-	GinkgoHelper()
-	givenSynced(ctx, spec)
-	awaitHistory(ctx)
-}
-
-// applyFile applies a spec with kubectl, in the mode clientSide or serverSide.
-func applyFile(ctx context.Context, mode, spec string) {
-	GinkgoHelper()
-	r := kubectl(ctx, manifest(spec), "apply", mode, "--filename=-")
-	Expect(r.code).To(BeZero(), r.stderr)
-}
-
-const (
-	clientSide = "--server-side=false"
-	serverSide = "--server-side"
 )
 
 // expectRollbackToFirstRevision rolls back, and expects the first revision's ReplicaSet to roll out again. It returns the preview.
@@ -377,4 +320,36 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 		givenSynced(ctx, "{image: 'a:3'}")
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 	})
+})
+
+var _ = It("A rollback warns in one line of the ConfigMaps and Secrets that were written since its revision", withControllers, func(ctx SpecContext) {
+	const uses = `envFrom: [{configMapRef: {name: edited}}, {configMapRef: {name: labelled}}, {configMapRef: {name: earlier}},
+		{secretRef: {name: keys, optional: true}}, {secretRef: {name: absent, optional: true}}]}`
+	change := func(object string) { mustKubectl(ctx, "patch", object, `--patch={"data": {"a": "bmV3"}}`) }
+	awaitNextSecond := func() { // timestamps have whole seconds
+		Eventually(ctx, time.Now).Should(BeTemporally(">", time.Now().Truncate(time.Second).Add(time.Second)))
+	}
+	for _, name := range []string{"edited", "labelled", "earlier", "unused"} {
+		mustKubectl(ctx, "create", "configmap", name, "--from-literal=a=old")
+	}
+	mustKubectl(ctx, "create", "secret", "generic", "keys", "--from-literal=a=old")
+
+	By("editing a ConfigMap between two rollouts of the same ReplicaSet")
+	releaseWorkingRevision(ctx, "{image: a:1, "+uses)
+	releaseWorkingRevision(ctx, "{image: a:2, "+uses)
+	awaitNextSecond()
+	change("configmap/earlier")
+	releaseWorkingRevision(ctx, "{image: a:1, "+uses)
+	releaseRevision(ctx, "{image: '"+unpullableImage+"', "+uses)
+	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(BeEmpty())
+
+	By("editing objects after the last rollout")
+	awaitNextSecond()
+	change("configmap/edited")
+	change("configmap/unused")
+	change("secret/keys")
+	mustKubectl(ctx, "label", "configmap/labelled", "a=b")
+	namesChanges := MatchRegexp(`Warning: .*does not restore.*were written since.*perhaps only their labels: ConfigMap edited at \S+Z, Secret keys at \S+Z\. `)
+	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(namesChanges)
+	Expect(plugin(ctx, "wait", "web", "--rollback-on-failure", "--timeout=1s").stderr).To(namesChanges)
 })

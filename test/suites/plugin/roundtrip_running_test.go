@@ -41,8 +41,6 @@ spec:
 const filledFields = `{image: 'shop:2', args: [a], nodeSelector: {kubernetes.io/os: linux}, env: [{name: MODE, value: a}, {name: OLD, value: x}],
 readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 1}, deployment: {spec: {template: {spec: {containers: [{name: app, stdin: true}]}}}}}`
 
-const restartedAt = "kubectl.kubernetes.io/restartedAt"
-
 // hardenPods registers a webhook that sets runAsNonRoot, as runningOriginal does, and fsGroup, which that lacks.
 func hardenPods(ctx context.Context) {
 	GinkgoHelper()

@@ -7,7 +7,6 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
@@ -67,15 +66,3 @@ $`))
 		))
 	})
 })
-
-// allow grants a user the rules in the spec's namespace. It does not wait until they take effect.
-func allow(ctx SpecContext, user string, rules ...rbacv1.PolicyRule) {
-	GinkgoHelper()
-	meta := metav1.ObjectMeta{Name: user, Namespace: namespace}
-	Expect(env.Client.Create(ctx, &rbacv1.Role{ObjectMeta: meta, Rules: rules})).To(Succeed())
-	Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{
-		ObjectMeta: meta,
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: user},
-		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: user}},
-	})).To(Succeed())
-}

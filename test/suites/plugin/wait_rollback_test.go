@@ -3,8 +3,6 @@ package plugin
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -18,32 +16,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/faultproxy"
-	"mycompany.io/application-operator/test/support/manual"
 	"mycompany.io/application-operator/test/support/podlives"
 )
-
-// runManualJob runs the CI job of the manual in a directory whose app.yaml has the spec. To be quick, it watches
-// the new pods for only a second.
-func runManualJob(ctx context.Context, spec string) result {
-	GinkgoHelper()
-	return runWithFile(ctx, manualScript("## In a CI pipeline")+" --stable-for=1s", spec)
-}
-
-// manualScript returns the first shell block below a heading of the page on releases.
-func manualScript(heading string) string {
-	GinkgoHelper()
-	script, err := manual.Script("deploy/docs/release.md", heading)
-	Expect(err).NotTo(HaveOccurred())
-	return script
-}
-
-// runWithFile runs a script in a directory whose app.yaml has the spec.
-func runWithFile(ctx context.Context, script, spec string) result {
-	GinkgoHelper()
-	folder := GinkgoT().TempDir()
-	Expect(os.WriteFile(filepath.Join(folder, "app.yaml"), []byte(manifest(spec)), 0o600)).To(Succeed())
-	return pasteWithInput(ctx, fmt.Sprintf("cd '%s'\n%s", folder, script), "")
-}
 
 var _ = Describe("The wait command with --rollback-on-failure", withControllers, func() {
 	const (

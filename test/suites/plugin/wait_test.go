@@ -6,41 +6,18 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/faultproxy"
-	"mycompany.io/application-operator/test/support/podstatuses"
 )
-
-const unpullableImage = "registry.example/" + cluster.BrokenImage
-
-// startWait runs the wait command in the background.
-func startWait(ctx context.Context, args ...string) *gexec.Session {
-	GinkgoHelper()
-	command, err := env.KubectlCommand(ctx, append([]string{"application", "wait", "--namespace=" + namespace}, args...)...)
-	Expect(err).NotTo(HaveOccurred())
-	session, err := gexec.Start(command, GinkgoWriter, GinkgoWriter)
-	Expect(err).NotTo(HaveOccurred())
-	return session
-}
-
-// awaitRollout runs the wait command for the Application web, expects success, and returns its standard output.
-func awaitRollout(ctx context.Context, args ...string) string {
-	GinkgoHelper()
-	return succeeds(ctx, append([]string{"wait", "web", "--timeout=45s"}, args...)...)
-}
 
 // waitFails runs the wait command, expects exit code 1 before the timeout, and returns its standard error.
 func waitFails(ctx context.Context) string {
@@ -49,46 +26,6 @@ func waitFails(ctx context.Context) string {
 	Expect(r.code).To(Equal(1))
 	Expect(r.stderr).NotTo(ContainSubstring("timed out"))
 	return r.stderr
-}
-
-// kubectlSucceedsHere runs a kubectl command in the namespace of the spec, and expects success.
-func kubectlSucceedsHere(ctx context.Context, args ...string) {
-	GinkgoHelper()
-	r := kubectl(ctx, "", append(args, "--namespace="+namespace)...)
-	Expect(r.code).To(BeZero(), r.stderr)
-}
-
-// startWaitProxy starts a proxy to the API server, and returns it with the flag that makes a command use it.
-func startWaitProxy() (*faultproxy.Proxy, string) {
-	GinkgoHelper()
-	proxy, err := faultproxy.Start(env.Config())
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(proxy.Close)
-	kubeconfig, err := env.KubeconfigOf("wait", &rest.Config{Host: proxy.URL()})
-	Expect(err).NotTo(HaveOccurred())
-	return proxy, "--kubeconfig=" + kubeconfig
-}
-
-// applyNamed is applySpec for an Application of another name.
-func applyNamed(ctx context.Context, name, spec string) {
-	GinkgoHelper()
-	Expect(env.ApplyYAML(ctx, "author", namespace, strings.Replace(manifest(spec), "name: web", "name: "+name, 1))).To(Succeed())
-}
-
-// setPodStatus gives the containers of the pods with an image a recorded status, whose last event is at the given time.
-func setPodStatus(ctx context.Context, image, recording string, at time.Time, changes ...func(*corev1.ContainerStatus)) {
-	GinkgoHelper()
-	pods := &corev1.PodList{}
-	Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
-	for i := range pods.Items {
-		if pod := pods.Items[i].DeepCopy(); pod.Spec.Containers[0].Image == image {
-			pod.Status.ContainerStatuses = podstatuses.Load(recording, at).ContainerStatuses
-			for _, change := range changes {
-				change(&pod.Status.ContainerStatuses[0])
-			}
-			Expect(env.Client.Status().Patch(ctx, pod, client.MergeFrom(&pods.Items[i]))).To(Succeed())
-		}
-	}
 }
 
 var _ = Describe("The wait command", withControllers, func() {

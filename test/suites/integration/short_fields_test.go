@@ -15,42 +15,6 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// The parts of the children that set every copied short field, with many empty values.
-const (
-	containerFields = `imagePullPolicy: Always, command: [serve], args: [""], env: [{name: A, value: ""}], envFrom: [{configMapRef: {name: a}}],
-		resources: {limits: {cpu: 0.5, memory: null}}, livenessProbe: {grpc: {port: 1}}, readinessProbe: {httpGet: {port: 80}},
-		startupProbe: {exec: {command: [a]}}, lifecycle: {preStop: {exec: {command: [a]}}}, securityContext: {},
-		volumeMounts: [{name: tmp, mountPath: /tmp, readOnly: false, subPath: ""}]`
-	podFields = `serviceAccountName: web, automountServiceAccountToken: false, imagePullSecrets: [{name: registry}], nodeSelector: {disk: ""},
-		volumes: [{name: tmp, emptyDir: {}}, {name: config, configMap: {name: a}}, {name: token, projected: {sources: [{serviceAccountToken: {path: a}}]}},
-			{name: disk, iscsi: {targetPortal: a, iqn: "iqn.2001-04.com.example:a", lun: 0}}],
-		initContainers: [{name: proxy, image: proxy, restartPolicy: Always, ports: [{containerPort: 1}], startupProbe: {grpc: {port: 1}},
-			env: [{name: A, value: ""}, {name: B, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}],
-		tolerations: [{operator: Exists, value: ""}], terminationGracePeriodSeconds: 0, priorityClassName: high,
-		affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: zone}}]}},
-		topologySpreadConstraints: [{topologyKey: zone, whenUnsatisfiable: ScheduleAnyway, maxSkew: 1, minDomains: null}]`
-	deploymentFields = "replicas: 0, minReadySeconds: 5, strategy: {type: Recreate}, revisionHistoryLimit: 0, progressDeadlineSeconds: 60"
-	labelValues      = `{empty: "", absent: null, app.kubernetes.io/name: shop}`
-	exposedImage     = "image: registry.example/web:1, port: 8080, expose: NodePort"
-
-	shortForm = "{" + exposedImage + ", " + containerFields + ", " + podFields + ", " + deploymentFields +
-		", podLabels: " + labelValues + ", podAnnotations: {a: b}, podSecurityContext: {runAsUser: 0}" +
-		", labels: {app.kubernetes.io/name: all}, serviceLabels: " + labelValues + ", serviceAnnotations: {a: b}}"
-	longForm = "{" + exposedImage + ", deployment: {metadata: {labels: {app.kubernetes.io/name: all}}, spec: {" + deploymentFields +
-		", template: {metadata: {labels: " + labelValues +
-		", annotations: {a: b}}, spec: {" + podFields + ", securityContext: {runAsUser: 0}, containers: [{name: app, " + containerFields + "}]}}}}" +
-		", service: {metadata: {labels: " + labelValues + ", annotations: {a: b}}}}"
-
-	// shortPorts and longPorts describe the same ports.
-	shortPorts = `{image: registry.example/web:1, expose: NodePort, port: 8080, servicePortName: web, appProtocol: http, nodePort: 30057,
-		additionalPorts: [{name: dns, port: 5353, protocol: UDP, servicePort: 53}, {port: 5353, servicePort: 53, servicePortName: tcp}, {name: metrics, port: 9090}]}`
-	longPorts = `{image: registry.example/web:1, expose: NodePort, port: 8080,
-		deployment: {spec: {template: {spec: {containers: [{name: app, ports: [
-			{name: dns, containerPort: 5353, protocol: UDP}, {containerPort: 5353}, {name: metrics, containerPort: 9090}]}]}}}},
-		service: {spec: {ports: [{name: web, port: 8080, appProtocol: http, nodePort: 30057},
-			{name: dns, port: 53, protocol: UDP, targetPort: dns}, {name: tcp, port: 53, targetPort: 5353}]}}}`
-)
-
 var _ = Describe("The short fields", func() {
 	It("are applied and owned, and are removed when they leave the spec", func(ctx SpecContext) {
 		given(ctx, "{"+exposedImage+", replicas: 0}")

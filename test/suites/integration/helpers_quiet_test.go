@@ -79,3 +79,12 @@ func waitForQuiet() {
 		g.Expect(env.Queued(context.Background())).To(BeZero(), "the operator's queue should be empty")
 	}).Should(Succeed())
 }
+
+// expectQuietRestart asserts that the operator writes nothing after a restart.
+func expectQuietRestart(ctx context.Context) {
+	GinkgoHelper()
+	waitForQuiet()
+	mark := auditMark()
+	whileOperatorIsDown(ctx, func() {})
+	expectNoWrites(mark)
+}

@@ -10,7 +10,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	eventsv1 "k8s.io/api/events/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -55,21 +54,6 @@ func readGauge(ctx context.Context, url string) (conflictGauge, error) {
 		}
 	}
 	return gauge, nil
-}
-
-// eventNotes returns the notes of the Application's Events that have the given reason, oldest first.
-func eventNotes(ctx context.Context, reason string) ([]string, error) {
-	list := &eventsv1.EventList{}
-	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
-		return nil, err
-	}
-	var all []string
-	for _, event := range list.Items {
-		if event.Reason == reason && event.Regarding.Kind == v1alpha1.Kind { // skips the copy on a conflicting child
-			all = append(all, event.Note)
-		}
-	}
-	return all, nil
 }
 
 var _ = Describe("A conflict", suite.Core, func() {
@@ -176,7 +160,8 @@ var _ = Describe("A conflict", suite.Core, func() {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: ClusterIP}")
+		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: NodePort}")
+		Eventually(ctx, service).Should(HaveField("Spec.Type", BeEquivalentTo("NodePort")))
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("releases are blocked"))
@@ -187,31 +172,6 @@ var _ = Describe("A conflict", suite.Core, func() {
 		kubectl(ctx, "scale", "deployment/web", "--replicas=2")
 		eventuallySynced(ctx)
 		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(HaveLen(1), "the blocked update should be applied exactly once")
-		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
-	})
-})
-
-var _ = Describe("A child that is created late, after its Application was replaced by one of the same name,", suite.Core, func() {
-	It("is not modified for the new Application, which waits for the child's deletion", func(ctx SpecContext) {
-		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
-			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
-			write(ctx, "{image: registry.example/web:2}")
-			return true
-		})
-		write(ctx, "{image: registry.example/web:1}")
-		Eventually(triggered.Load).Should(BeTrue())
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating,
-			ContainSubstring("earlier Application")))
-		late := mustGet(ctx, deployment)
-		Expect(late).NotTo(beControlledBy(mustGet(ctx, application)))
-		Expect(late.Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
-		waitForQuiet()
-		Expect(mustGet(ctx, deployment).ResourceVersion).To(Equal(late.ResourceVersion))
-
-		By("deleting the child in place of the garbage collector")
-		Expect(env.Client.Delete(ctx, late)).To(Succeed())
-		eventuallySynced(ctx)
-		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 })

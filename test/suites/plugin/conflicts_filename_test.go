@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -56,23 +55,6 @@ func fillShape(random *rand.Rand, shape, name string) string {
 	return strings.ReplaceAll(b.String(), "\t", " ")
 }
 
-// prediction is an item of "conflicts --filename --output=json".
-type prediction struct {
-	conflict
-
-	Effect             string
-	Leftover, Estimate bool
-}
-
-func predict(ctx context.Context, file string, flags ...string) []prediction {
-	GinkgoHelper()
-	r := plugin(ctx, append([]string{"conflicts", "--filename=" + file, "--field-manager=git", "--output=json"}, flags...)...)
-	var list struct{ Items []prediction }
-	Expect(json.Unmarshal([]byte(r.stdout), &list)).To(Succeed(), r.stderr)
-	Expect(r.code).To(Equal(min(len(list.Items), 1)), r.stderr)
-	return list.Items
-}
-
 // fieldsOf returns the predicted conflicts that fail the apply, or the leftovers, each as NAME FIELD.
 func fieldsOf(predictions []prediction, leftover bool) (fields []string) {
 	for _, p := range predictions {
@@ -81,18 +63,6 @@ func fieldsOf(predictions []prediction, leftover bool) (fields []string) {
 		}
 	}
 	return fields
-}
-
-// allowReading lets the user "viewer" read everything in the namespace.
-func allowReading(ctx context.Context) {
-	GinkgoHelper()
-	Expect(env.ApplyYAML(ctx, "admin", namespace, `{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: viewer},
-		rules: [{apiGroups: ["*"], resources: ["*"], verbs: [get, list]}]}`)).To(Succeed())
-	Expect(env.ApplyYAML(ctx, "admin", namespace, `{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: viewer},
-		roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: viewer}, subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: viewer}]}`)).To(Succeed())
-	Eventually(ctx, func() int {
-		return kubectl(ctx, "", "auth", "can-i", "get", "secrets", "--as=viewer", "--namespace="+namespace).code
-	}).Should(BeZero())
 }
 
 // ownersByField returns the managers of each field of all objects made from the shapes, keyed by "NAME FIELD".

@@ -175,3 +175,12 @@ func walk(path string, value any, visit func(path string, value any)) {
 		}
 	}
 }
+
+// codes returns the HTTP status code of each request, in order.
+func codes(requests cluster.Events) []int {
+	var codes []int
+	for _, request := range requests {
+		codes = append(codes, request.Code())
+	}
+	return codes
+}

@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"strings"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -44,38 +43,6 @@ var _ = Describe("After its rollback, the job", withControllers, func() {
 		Entry("old pods that have kept serving add no wait", "--stable-for=1m", Not(MatchRegexp("have been ready for|--timeout"))),
 		Entry("the timeout ends a longer period", "--stable-for=1h", MatchRegexp("--timeout has passed, .*healthy so far")),
 	)
-})
-
-var _ = It("A rollback warns in one line of the ConfigMaps and Secrets that were written since its revision", withControllers, func(ctx SpecContext) {
-	const uses = `envFrom: [{configMapRef: {name: edited}}, {configMapRef: {name: labelled}}, {configMapRef: {name: earlier}},
-		{secretRef: {name: keys, optional: true}}, {secretRef: {name: absent, optional: true}}]}`
-	change := func(object string) { mustKubectl(ctx, "patch", object, `--patch={"data": {"a": "bmV3"}}`) }
-	awaitNextSecond := func() { // timestamps have whole seconds
-		Eventually(ctx, time.Now).Should(BeTemporally(">", time.Now().Truncate(time.Second).Add(time.Second)))
-	}
-	for _, name := range []string{"edited", "labelled", "earlier", "unused"} {
-		mustKubectl(ctx, "create", "configmap", name, "--from-literal=a=old")
-	}
-	mustKubectl(ctx, "create", "secret", "generic", "keys", "--from-literal=a=old")
-
-	By("editing a ConfigMap between two rollouts of the same ReplicaSet")
-	releaseWorkingRevision(ctx, "{image: a:1, "+uses)
-	releaseWorkingRevision(ctx, "{image: a:2, "+uses)
-	awaitNextSecond()
-	change("configmap/earlier")
-	releaseWorkingRevision(ctx, "{image: a:1, "+uses)
-	releaseRevision(ctx, "{image: '"+unpullableImage+"', "+uses)
-	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(BeEmpty())
-
-	By("editing objects after the last rollout")
-	awaitNextSecond()
-	change("configmap/edited")
-	change("configmap/unused")
-	change("secret/keys")
-	mustKubectl(ctx, "label", "configmap/labelled", "a=b")
-	namesChanges := MatchRegexp(`Warning: .*does not restore.*were written since.*perhaps only their labels: ConfigMap edited at \S+Z, Secret keys at \S+Z\. `)
-	Expect(plugin(ctx, "rollback", "web", "--dry-run=client").stderr).To(namesChanges)
-	Expect(plugin(ctx, "wait", "web", "--rollback-on-failure", "--timeout=1s").stderr).To(namesChanges)
 })
 
 var _ = It("A passing job names the hotfix that its release has removed, and the next job does not", withControllers, func(ctx SpecContext) {
@@ -121,41 +88,3 @@ var _ = It("The manual's pipeline for kubectl passes a good release, and fails o
 	mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix")
 	expectFailure("--timeout=1m", "{image: a:3}", `is owned by "kubectl-set"`)
 })
-
-var _ = DescribeTable("render and the status both name the spec's field for", func(ctx SpecContext, fields, name string) {
-	spec := "{image: a:1, port: 80, expose: ClusterIP, " + fields + "}"
-	r := pluginWithInput(ctx, manifest(spec), "render", "--filename=-")
-	givenHandled(ctx, spec)
-	if name == "" {
-		Expect(r.code).To(BeZero(), r.stderr)
-		Expect(synced(ctx)).To(BeEquivalentTo("True"))
-		return
-	}
-	Expect(r.code).To(Equal(1))
-	Expect(r.stdout).To(BeEmpty())
-	Expect(r.stderr).To(ContainSubstring(": " + name + ": Invalid value"))
-	Expect(theApplication(ctx).Status.Message).To(MatchRegexp(`The API server rejects \w+ web: ` + name + ": Invalid value"))
-},
-	Entry("the value of a pod label", "podLabels: {version: 1.2.0+ab12}", "spec.podLabels"),
-	Entry("a pod label beside valid ones in spec.deployment",
-		"podLabels: {version: 1+a}, deployment: {spec: {template: {metadata: {labels: {a: b}}}}}", "spec.podLabels"),
-	Entry("a pod label in spec.deployment beside valid short ones",
-		"podLabels: {a: b}, deployment: {spec: {template: {metadata: {labels: {version: 1+a}}}}}", "spec.deployment.spec.template.metadata.labels"),
-	Entry("the key of a pod annotation", "podAnnotations: {a/b/c: d}", "spec.podAnnotations"),
-	Entry("a label of all children", "labels: {team: a b}", "spec.labels"),
-	Entry("a label of the Service", "labels: {a: b}, serviceLabels: {team: a b}", "spec.serviceLabels"),
-	Entry("the key of an annotation of the Service", "serviceAnnotations: {a b: c}", "spec.serviceAnnotations"),
-	Entry("a node selector", "nodeSelector: {pool: a b}", "spec.nodeSelector"),
-	Entry("no unusual but valid value", "podLabels: {example.com/a: ''}, podAnnotations: {Example.com/A: 1.2+a b}", ""),
-)
-
-var _ = DescribeTable("render and the status name the short field for a Helm chart's", func(ctx SpecContext, mistake, shortField string) {
-	spec := "{image: a:1, port: 8080, expose: ClusterIP, " + mistake + "}"
-	hint := ContainSubstring("did you mean " + shortField + "?")
-	Expect(pluginWithInput(ctx, manifest(spec), "render", "--filename=-").stderr).To(hint)
-	givenHandled(ctx, spec)
-	Expect(theApplication(ctx).Status.Message).To(hint)
-},
-	Entry("type of the Service", "service: {type: NodePort}", "spec.expose"),
-	Entry("port of the Service", "service: {port: 80}", "spec.servicePort"),
-)

@@ -1,8 +1,6 @@
 package plugin
 
 import (
-	"context"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -11,8 +9,6 @@ import (
 
 	"mycompany.io/application-operator/test/support/cluster"
 )
-
-func statusText(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }
 
 var _ = Describe("When an Application serves no traffic, the status command", withControllers, func() {
 	It("shows the scheduler's message for an unschedulable pod", func(ctx SpecContext) {

@@ -15,30 +15,6 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// workload is a format string for a Deployment and its Service. Its argument is the labels and annotations of the tool
-// that creates them.
-const workload = `apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web%[1]s}
-spec:
-  replicas: 2
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec:
-      containers:
-      - name: server
-        image: a:1
-        env: [{name: MODE, value: calm}, {name: OLD, value: "1"}]
-        ports: [{containerPort: 8080}]
-        readinessProbe: {httpGet: {port: 8080}}
----
-apiVersion: v1
-kind: Service
-metadata: {name: web%[1]s}
-spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
-`
-
 var creators = []struct {
 	name, metadata string
 	command        []string

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
-	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,39 +16,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/faultproxy"
-	"mycompany.io/application-operator/test/support/podstatuses"
 )
-
-// givenFailingPod waits for the one pod of an Application that has unpullableImage, and gives it a recorded status. The simulated
-// kubelet writes the status of such a pod only once.
-func givenFailingPod(ctx context.Context, name, recording string, changes ...func(*corev1.PodStatus)) (pod *corev1.Pod) {
-	GinkgoHelper()
-	Eventually(ctx, func(g Gomega, ctx context.Context) {
-		list := &corev1.PodList{}
-		g.Expect(env.Client.List(ctx, list, client.InNamespace(namespace), client.MatchingLabels{"app": name})).To(Succeed())
-		pods := slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return pod.Spec.Containers[0].Image != unpullableImage })
-		g.Expect(pods).To(ConsistOf(HaveField("Status.ContainerStatuses", Not(BeEmpty()))))
-		pod = &pods[0]
-		recorded := podstatuses.Load(recording, time.Now().Add(-20*time.Second))
-		pod.Status.Phase, pod.Status.Conditions = recorded.Phase, recorded.Conditions
-		pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses = recorded.InitContainerStatuses, recorded.ContainerStatuses
-		for _, change := range changes {
-			change(&pod.Status)
-		}
-		g.Expect(env.Client.Status().Update(ctx, pod)).To(Succeed())
-	}).Should(Succeed())
-	return pod
-}
-
-// serveLogs starts a proxy that handles the requests for logs, and returns the flag that makes a command use it.
-func serveLogs(fault faultproxy.Fault) (*faultproxy.Rule, string) {
-	proxy, kubeconfig := startWaitProxy()
-	return proxy.Add(faultproxy.Match{Resource: "pods/log"}, fault), kubeconfig
-}
-
-func logText(text string) faultproxy.Fault {
-	return faultproxy.Text(func(*http.Request) string { return text })
-}
 
 // warnAbout creates a Warning Event for a pod, as its kubelet does.
 func warnAbout(ctx context.Context, pod *corev1.Pod, reason, message string, age time.Duration) {

@@ -73,11 +73,6 @@ var (
 	}
 )
 
-// containerPatch returns a strategic merge patch that sets fields of the container app.
-func containerPatch(fields string) string {
-	return "spec: {template: {spec: {containers: [{name: app, " + fields + "}]}}}"
-}
-
 // ending is a way to end the conflict on one field.
 type ending struct {
 	// name is also the name of the Application.
@@ -87,9 +82,6 @@ type ending struct {
 	command     string
 }
 
-// flaggedManager is the manager in --one-time-field-managers.
-const flaggedManager = "node-fetch"
-
 var endings = []ending{
 	{name: "absorb", manager: "kubectl-patch", policies: "hotfixPolicy: Absorb", copiesValue: true},
 	{name: "absorb-yield", manager: "kubectl-patch", policies: "hotfixPolicy: Absorb, conflictPolicy: Yield", copiesValue: true},
@@ -97,12 +89,6 @@ var endings = []ending{
 	{name: "keep-field", manager: "kubectl-patch", command: "keep --object=OBJECT --field=FIELD"},
 	{name: "take-field", manager: "kubectl-patch", command: "take --object=OBJECT --field=FIELD"},
 	{name: "take-shared", manager: "kubectl-patch", copiesValue: true, command: "take --shared"},
-}
-
-// useOneTimeFlag runs the operator with --one-time-field-managers until the end of the spec or the ordered container.
-func useOneTimeFlag(ctx context.Context) {
-	Expect(env.RestartOperator(ctx, "--one-time-field-managers="+flaggedManager)).To(Succeed())
-	DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
 }
 
 var _ = Describe("Ending the conflict on one of two patched fields", Ordered, ContinueOnFailure, func() {

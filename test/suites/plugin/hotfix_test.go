@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -10,50 +9,11 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
-
-// kubectlInNamespace runs kubectl in the spec's namespace, expects success, and returns its standard output.
-func kubectlInNamespace(ctx context.Context, input string, args ...string) string {
-	GinkgoHelper()
-	r := kubectl(ctx, input, append(args, "--namespace="+namespace)...)
-	Expect(r.code).To(BeZero(), r.stderr)
-	return r.stdout
-}
-
-// hotfix sets the image of the Deployment to a:2, and waits until the operator reports the conflict.
-func hotfix(ctx context.Context) {
-	GinkgoHelper()
-	kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=a:2")
-	awaitConflicts(ctx)
-}
-
-// expectNextRelease applies a spec with the image a:3 and the fields in more, and expects the Deployment to get that
-// image without a conflict.
-func expectNextRelease(ctx context.Context, more string) {
-	GinkgoHelper()
-	givenSynced(ctx, `{image: "a:3", `+more+`}`)
-	Expect(theApplication(ctx).Status.Conflicts).To(BeEmpty())
-	Expect(theContainer(ctx).Image).To(Equal("a:3"))
-}
-
-func syncedMessage(ctx context.Context) string {
-	return meta.FindStatusCondition(theApplication(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message
-}
-
-// pasteOnlyCommand expects text to contain exactly one kubectl command, runs it, and expects success.
-func pasteOnlyCommand(ctx context.Context, text string) result {
-	GinkgoHelper()
-	commands := commandsIn(text)
-	Expect(commands).To(HaveLen(1), text)
-	r := paste(ctx, commands[0])
-	Expect(r.code).To(BeZero(), r.stderr)
-	return r
-}
 
 func managersOf(object client.Object) (names []string) {
 	for _, entry := range object.GetManagedFields() {
@@ -274,73 +234,3 @@ var _ = Describe("A controller that keeps rewriting a field", func() {
 		}),
 	)
 })
-
-var _ = Describe("An autoscaler that competes with spec.replicas", func() {
-	It("is reported by the status command before it scales, and by the operator afterwards", func(ctx SpecContext) {
-		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
-		kubectlInNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
-		Expect(succeeds(ctx, "status", "web")).To(ContainSubstring("HorizontalPodAutoscaler scaler and the spec both set the replicas"))
-
-		scale(ctx, "k3s", 3)
-		givenSynced(ctx, `{image: "a:1", replicas: 3}`)
-		Expect(syncedMessage(ctx)).To(ContainSubstring("An autoscaler also sets the replicas of Deployment web"))
-		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
-		scale(ctx, "k3s", 4)
-		expectNextRelease(ctx, "")
-		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
-	})
-
-	It("gets the count from the keep command under the name that it has on GKE", func(ctx SpecContext) {
-		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
-		scale(ctx, "vpa-recommender", 3)
-		succeeds(ctx, "keep", "web", "--all", "--yes")
-		Expect(theApplication(ctx).Spec.Replicas).To(BeNil())
-	})
-})
-
-var _ = Describe("The take command for many Applications", func() {
-	It("asks for confirmation once, continues after a failure, and skips finished Applications when it is run again", func(ctx SpecContext) {
-		apply := func(name, image string) {
-			Expect(env.ApplyYAML(ctx, "author", namespace,
-				strings.Replace(manifest(`{image: "`+image+`"}`), "name: web", "name: "+name, 1))).To(Succeed())
-		}
-		awaitImages := func(images string) {
-			Eventually(ctx, func(ctx context.Context) string {
-				return kubectlInNamespace(ctx, "", "get", "deployments", "--output=jsonpath={..image}")
-			}).Should(Equal(images))
-		}
-		for _, name := range []string{"one", "two", "web"} {
-			apply(name, "a:1")
-		}
-		awaitImages("a:1 a:1 a:1")
-		kubectlInNamespace(ctx, "", "set", "image", "deployments", "--all", "app=a:2")
-		apply("one", "a:2")
-		apply("two", "a:2")
-
-		r := pluginWithInput(ctx, "y\n", "take", "one", "missing", "--shared")
-		Expect(r.code).To(Equal(1))
-		Expect(r.stdout).To(And(ContainSubstring("[1/1] one: done\n"), ContainSubstring("missing: failed: "),
-			HaveSuffix("Total: 1 changed, 0 unchanged, 1 failed.\n")))
-		Expect(succeeds(ctx, "take", "--all-applications", "--shared", "--yes")).To(Equal(`one: nothing to take
-two: take 1 field from "kubectl-set" (Update); no value changes
-web: nothing to take
-[1/1] two: done
-Total: 1 changed, 2 unchanged, 0 failed.
-`))
-		apply("one", "a:3")
-		apply("two", "a:3")
-		awaitImages("a:3 a:3 a:2")
-		Expect(succeeds(ctx, "take", "--all-applications", "--all", "--yes")).To(ContainSubstring("the operator then applies " + imageField))
-		awaitImages("a:3 a:3 a:1")
-	})
-})
-
-// nextCommand returns the command that status prints, if there is one.
-func nextCommand(ctx context.Context) string {
-	GinkgoHelper()
-	var list struct {
-		Items []struct{ Next struct{ Command string } }
-	}
-	Expect(json.Unmarshal([]byte(plugin(ctx, "status", "web", "--output=json").stdout), &list)).To(Succeed())
-	return list.Items[0].Next.Command
-}

@@ -2,34 +2,22 @@ package plugin
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"net/http"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	apitypes "k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/manifests"
 )
-
-// workloadSpecs holds the live specs of the Deployments and the Services, by name.
-type workloadSpecs struct {
-	deployments map[string]appsv1.DeploymentSpec
-	services    map[string]corev1.ServiceSpec
-}
 
 func listWorkloadSpecs(ctx context.Context) workloadSpecs {
 	GinkgoHelper()
@@ -46,17 +34,6 @@ func listWorkloadSpecs(ctx context.Context) workloadSpecs {
 	return all
 }
 
-func podUIDs(ctx context.Context) []apitypes.UID {
-	GinkgoHelper()
-	pods := &corev1.PodList{}
-	Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
-	uids := make([]apitypes.UID, 0, len(pods.Items))
-	for _, pod := range pods.Items {
-		uids = append(uids, pod.UID)
-	}
-	return uids
-}
-
 // countApplies returns the number of the operator's applies to each Deployment since mark, without dry runs and
 // requests that were rejected with 409.
 func countApplies(mark cluster.Mark) map[string]int {
@@ -69,58 +46,6 @@ func countApplies(mark cluster.Mark) map[string]int {
 		counts[write.ObjectRef.Name]++
 	}
 	return counts
-}
-
-// portShift is added to each port of the main containers.
-const portShift = 100
-
-// nextRelease edits an imported file as its user would. It sets a new image and, if there is a Service, new numbers for the
-// ports of the main container. It changes a targetPort only if a comment asks for that. It returns the new file, and the number
-// on which each of the affected Service ports must then have endpoints, by SERVICE/PORTNAME.
-func nextRelease(file string, before workloadSpecs) (edited string, endpoints map[string]int32) {
-	GinkgoHelper()
-	app := &v1alpha1.Application{}
-	Expect(yaml.Unmarshal([]byte(file), app)).To(Succeed())
-	file = strings.Replace(file, "\n  image: "+app.Spec.Image+"\n", "\n  image: registry.example/next:1\n", 1)
-	if app.Spec.Expose == "" {
-		return file, nil
-	}
-	containers := before.deployments[app.Name].Template.Spec.Containers
-	main := containers[slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() })]
-	endpoints = map[string]int32{}
-	for _, port := range main.Ports {
-		old, next := strconv.Itoa(int(port.ContainerPort)), port.ContainerPort+portShift
-		// The fields are spec.port, the port of an entry in spec.additionalPorts, and a containerPort in spec.deployment.
-		fields := `  port|  - port|    port|[ -]+containerPort`
-		if strings.Contains(file, "repeats the container port "+old+" ") {
-			fields += `| +targetPort`
-		}
-		file = regexp.MustCompile(`(?m)^(`+fields+`): `+old+`$`).ReplaceAllString(file, fmt.Sprintf("$1: %d", next))
-		for _, exposed := range before.services[app.ServiceName()].Ports {
-			if target := exposed.TargetPort.String(); exposed.Protocol == port.Protocol && (target == old || target == port.Name) {
-				endpoints[app.ServiceName()+"/"+exposed.Name] = next
-			}
-		}
-	}
-	return file, endpoints
-}
-
-// readyEndpoints returns the number on which each Service port has ready endpoints, by SERVICE/PORTNAME. It is the highest one,
-// if there are several.
-func readyEndpoints(ctx context.Context) map[string]int32 {
-	GinkgoHelper()
-	list, numbers := &discoveryv1.EndpointSliceList{}, map[string]int32{}
-	Expect(env.Client.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
-	for _, slice := range list.Items {
-		if !slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return *e.Conditions.Ready }) {
-			continue
-		}
-		for _, port := range slice.Ports {
-			key := slice.Labels[discoveryv1.LabelServiceName] + "/" + *port.Name
-			numbers[key] = max(numbers[key], *port.Port)
-		}
-	}
-	return numbers
 }
 
 // bindPendingPods assigns a node to the pods that the scheduler cannot place, because the test cluster lacks their volumes, node
@@ -194,20 +119,3 @@ var _ = Describe("Importing typical manifests", withControllers, func() {
 		}
 	})
 })
-
-// awaitAllSynced waits until the namespace has count Applications, each of them Synced at its current generation.
-func awaitAllSynced(ctx context.Context, count int) {
-	GinkgoHelper()
-	Eventually(ctx, func(ctx context.Context) ([]v1alpha1.Application, error) {
-		list := &v1alpha1.ApplicationList{}
-		err := env.Client.List(ctx, list, client.InNamespace(namespace))
-		return list.Items, err
-	}).Should(And(HaveLen(count), HaveEach(WithTransform(func(app v1alpha1.Application) bool {
-		for _, condition := range app.Status.Conditions {
-			if condition.Type == v1alpha1.ConditionSynced {
-				return condition.Status == metav1.ConditionTrue && condition.ObservedGeneration == app.Generation
-			}
-		}
-		return false
-	}, BeTrue()))))
-}

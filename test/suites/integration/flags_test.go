@@ -3,14 +3,11 @@ package integration
 import (
 	"context"
 	"fmt"
-	"strings"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	"github.com/onsi/gomega/types"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -68,26 +65,6 @@ var _ = Describe("The operator binary", func() {
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:4"))
 	})
 })
-
-// runOperator starts a second operator process beside the suite's operator.
-func runOperator(ctx context.Context, args ...string) *gexec.Session {
-	GinkgoHelper()
-	args = append([]string{"--metrics-bind-address=0", "--health-probe-bind-address=0"}, args...)
-	session, err := gexec.Start(env.OperatorCommand(ctx, args...), GinkgoWriter, GinkgoWriter)
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { session.Kill().Wait(10 * time.Second) })
-	return session
-}
-
-// expectOneLineError asserts that the process exits with 1 and prints only one line, on standard error.
-func expectOneLineError(session *gexec.Session, line types.GomegaMatcher) {
-	GinkgoHelper()
-	Eventually(session).Should(gexec.Exit(1))
-	text := string(session.Err.Contents())
-	Expect(strings.Count(text, "\n")).To(Equal(1), text)
-	Expect(text).To(And(HavePrefix("application-operator: "), HaveSuffix("\n"), line))
-	Expect(session.Out.Contents()).To(BeEmpty())
-}
 
 // writeKubeconfig writes a kubeconfig for the server URL, which need not be reachable, and returns its path.
 func writeKubeconfig(server string) string {

@@ -3,22 +3,9 @@ package integration
 import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/types"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-)
-
-const (
-	exposedSpec = "{image: registry.example/web:1, port: 8080, expose: ClusterIP}"
-
-	foreignDeployment = `
-spec:
-  selector: {matchLabels: {made: by-hand}}
-  template:
-    metadata: {labels: {made: by-hand}}
-    spec: {containers: [{name: main, image: registry.example/other:1}]}`
-	foreignService = "spec: {ports: [{port: 80}]}"
 )
 
 var _ = Describe("An unrelated object that has the name of an Application's child", func() {
@@ -128,19 +115,3 @@ var _ = Describe("An unrelated object that has the name of an Application's chil
 		eventuallySynced(ctx)
 	})
 })
-
-// haveResourceExists matches an Application that is stalled because an object of the given kind has its child's name
-// but does not belong to it.
-func haveResourceExists(kind string, message ...types.GomegaMatcher) types.GomegaMatcher {
-	message = append(message, ContainSubstring(kind+" web"))
-	return And(
-		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonResourceExists, message...),
-		haveCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonResourceExists),
-		haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonResourceExists),
-	)
-}
-
-// beControlledBy matches an object whose controller reference has the UID of app.
-func beControlledBy(app *v1alpha1.Application) types.GomegaMatcher {
-	return WithTransform(func(child metav1.Object) bool { return metav1.IsControlledBy(child, app) }, BeTrue())
-}

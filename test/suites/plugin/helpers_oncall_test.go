@@ -153,3 +153,6 @@ func valuesOf(pod *corev1.PodSpec) podValues {
 	c := pod.Containers[0]
 	return podValues{image: c.Image, mode: c.Env[0].Value, memory: c.Resources.Limits.Memory().String()}
 }
+
+// podValues are the values in which the releases of a journey differ.
+type podValues struct{ image, mode, memory string }

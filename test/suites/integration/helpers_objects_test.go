@@ -11,6 +11,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
@@ -184,4 +185,84 @@ func probeDeployment() *appsv1.Deployment {
 			},
 		},
 	}
+}
+
+// liveImage returns the image of the live Deployment's first container.
+func liveImage(ctx context.Context) string {
+	return mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image
+}
+
+// eventReasons returns "TYPE REASON" for every Event about the Application. A repeated Event fails the test.
+func eventReasons(ctx context.Context) ([]string, error) {
+	GinkgoHelper()
+	list := &eventsv1.EventList{}
+	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+		return nil, err
+	}
+	var all []string
+	for _, event := range list.Items {
+		if event.Regarding.Kind == "Service" || event.Regarding.Kind == "Deployment" && event.Related.Kind == v1alpha1.Kind {
+			continue // the API server's Events about IP allocation, and the operator's copies on a child
+		}
+		Expect(event.Regarding).To(And(HaveField("Kind", v1alpha1.Kind), HaveField("Name", web),
+			HaveField("APIVersion", v1alpha1.SchemeGroupVersion.String())))
+		Expect(event.Series).To(BeNil(), "repeated: %s", event.Note)
+		all = append(all, event.Type+" "+event.Reason)
+	}
+	return all, nil
+}
+
+// eventNotes returns the notes of the Application's Events that have the given reason, oldest first.
+func eventNotes(ctx context.Context, reason string) ([]string, error) {
+	list := &eventsv1.EventList{}
+	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+		return nil, err
+	}
+	var all []string
+	for _, event := range list.Items {
+		if event.Reason == reason && event.Regarding.Kind == v1alpha1.Kind { // skips the copy on a conflicting child
+			all = append(all, event.Note)
+		}
+	}
+	return all, nil
+}
+
+func patchSpec(ctx context.Context, name, fields string) {
+	GinkgoHelper()
+	Expect(env.MergeYAML(ctx, author, mustGet(ctx, applicationNamed(name)), "{spec: {"+fields+"}}")).To(Succeed())
+}
+
+func applicationNamed(name string) func(context.Context) (*v1alpha1.Application, error) {
+	return func(ctx context.Context) (*v1alpha1.Application, error) {
+		app := &v1alpha1.Application{}
+		return app, env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, app)
+	}
+}
+
+func deploymentNamed(name string) func(context.Context) (*appsv1.Deployment, error) {
+	return func(ctx context.Context) (*appsv1.Deployment, error) {
+		live := &appsv1.Deployment{}
+		return live, env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, live)
+	}
+}
+
+// containerOf reads the first container of the named Deployment.
+func containerOf(name string) func(context.Context) corev1.Container {
+	return func(ctx context.Context) corev1.Container {
+		return mustGet(ctx, deploymentNamed(name)).Spec.Template.Spec.Containers[0]
+	}
+}
+
+// editApp changes fields of the Deployment's main container as kubectl edit does.
+func editApp(ctx SpecContext, manager, fields string) {
+	GinkgoHelper()
+	edit(ctx, manager, deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, "+fields+"}]}}}}")
+}
+
+// patchStatus writes fields of the Application's status as the given manager, as kubectl edit --subresource=status
+// does.
+func patchStatus(ctx context.Context, manager, status string) {
+	GinkgoHelper()
+	kubectl(ctx, "patch", "appl/web", "--subresource=status", "--type=merge",
+		"--field-manager="+manager, "--patch", fmt.Sprintf(`{"status": %s}`, status))
 }

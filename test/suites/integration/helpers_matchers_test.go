@@ -142,3 +142,64 @@ func transition(app *v1alpha1.Application, conditionType string) metav1.Time {
 	Expect(condition).NotTo(BeNil(), conditionType)
 	return condition.LastTransitionTime
 }
+
+// beForbidden matches an Application whose child of the given kind cannot be written, with an error that contains text.
+func beForbidden(kind, text string) types.GomegaMatcher {
+	return beForbiddenTo("Writing", kind, text)
+}
+
+// haveResourceExists matches an Application that is stalled because an object of the given kind has its child's name
+// but does not belong to it.
+func haveResourceExists(kind string, message ...types.GomegaMatcher) types.GomegaMatcher {
+	message = append(message, ContainSubstring(kind+" web"))
+	return And(
+		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonResourceExists, message...),
+		haveCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonResourceExists),
+		haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonResourceExists),
+	)
+}
+
+// beControlledBy matches an object whose controller reference has the UID of app.
+func beControlledBy(app *v1alpha1.Application) types.GomegaMatcher {
+	return WithTransform(func(child metav1.Object) bool { return metav1.IsControlledBy(child, app) }, BeTrue())
+}
+
+// haveFinalizer matches an Application whose only finalizer is the operator's.
+func haveFinalizer() types.GomegaMatcher {
+	return HaveField("Finalizers", ConsistOf(v1alpha1.Finalizer))
+}
+
+// onStatus returns the expected entry of status.conflicts for a field of the Application's own status.
+func onStatus(field, manager string) v1alpha1.FieldConflict {
+	return v1alpha1.FieldConflict{
+		Kind: v1alpha1.Kind, Name: web, Field: field, Manager: manager, Operation: byUpdate,
+		Subresource: "status", APIVersion: v1alpha1.SchemeGroupVersion.String(),
+	}
+}
+
+// haveYielded matches an Application whose children match its current generation except for exactly these yielded
+// fields.
+func haveYielded(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
+	var fields []types.GomegaMatcher
+	of := map[string]int{}
+	for _, c := range conflicts {
+		if of[c.Kind]++; of[c.Kind] > 3 { // the message names at most three fields per child
+			continue
+		}
+		fields = append(fields, And(ContainSubstring("%s", c.Field), ContainSubstring("%q", c.Manager)))
+	}
+	return And(
+		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionTrue, v1alpha1.ReasonFieldsYielded, fields...),
+		HaveField("Status.Conflicts", Equal(conflicts)),
+		HaveField("Status.Conditions", Not(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))),
+	)
+}
+
+func beForbiddenTo(verb, kind, text string) types.GomegaMatcher {
+	message := And(ContainSubstring(verb+" "+kind+" web is forbidden"), ContainSubstring(text))
+	return And(
+		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, message),
+		haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonForbidden),
+		notBeStalled(),
+	)
+}
