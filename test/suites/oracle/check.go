@@ -147,7 +147,7 @@ func checkNoOwnedChildren(s snapshot) []*failure {
 			continue
 		}
 		if owner := metav1.GetControllerOf(child); owner != nil && owner.Kind == appKind {
-			problems = append(problems, &failure{noChildOutlivesApp, fmt.Sprintf("%s belongs to an Application that is gone", kind), ""})
+			problems = append(problems, &failure{invariant: noChildOutlivesApp, text: fmt.Sprintf("%s belongs to an Application that is gone", kind)})
 		}
 	}
 	return problems
@@ -155,20 +155,20 @@ func checkNoOwnedChildren(s snapshot) []*failure {
 
 func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*failure {
 	if v.exists != nil && *v.exists != (live != nil) {
-		return []*failure{{ownsDesiredFields, fmt.Sprintf("%s exists: %t, expected: %t", kind, live != nil, *v.exists), ""}}
+		return []*failure{{invariant: ownsDesiredFields, text: fmt.Sprintf("%s exists: %t, expected: %t", kind, live != nil, *v.exists)}}
 	}
 	if v.unmigrated {
-		return []*failure{{ownsDesiredFields, kind + " still has the entry of an older operator", ""}}
+		return []*failure{{invariant: ownsDesiredFields, text: kind + " still has the entry of an older operator"}}
 	}
 	if path := sharedWithKubectl(live); v.absorbs && path != "" {
-		return []*failure{{ownsDesiredFields, kind + " " + path + " is still shared with kubectl under hotfixPolicy Absorb", ""}}
+		return []*failure{{invariant: ownsDesiredFields, text: kind + " " + path + " is still shared with kubectl under hotfixPolicy Absorb"}}
 	}
 	if v.applied == nil || live == nil {
 		return nil
 	}
 	var problems []*failure
 	report := func(format string, args ...any) {
-		problems = append(problems, &failure{ownsDesiredFields, kind + " " + fmt.Sprintf(format, args...), ""})
+		problems = append(problems, &failure{invariant: ownsDesiredFields, text: kind + " " + fmt.Sprintf(format, args...)})
 	}
 	flat := flatten(live.Object)
 	owners := readOwnership(live, flat)
@@ -226,7 +226,7 @@ func isItemOrKey(path string) bool {
 func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []*failure {
 	var problems []*failure
 	report := func(invariant, format string, args ...any) {
-		problems = append(problems, &failure{invariant, fmt.Sprintf(format, args...), ""})
+		problems = append(problems, &failure{invariant: invariant, text: fmt.Sprintf(format, args...)})
 	}
 	status, _, _ := unstructured.NestedMap(app.Object, "status")
 	if status["observedGeneration"] != app.GetGeneration() {
@@ -347,13 +347,13 @@ func checkApplicationFields(app *unstructured.Unstructured) []*failure {
 			case by.name == finalizerName && by.operation == "Apply" && path == `.metadata.finalizers[="`+orphanFinalizer+`"]`:
 				finalizer = true
 			case strings.HasPrefix(by.name, operatorName):
-				problems = append(problems, &failure{ownsDesiredFields, fmt.Sprintf("%s owns %s of the Application", by.name, path), ""})
+				problems = append(problems, &failure{invariant: ownsDesiredFields, text: fmt.Sprintf("%s owns %s of the Application", by.name, path)})
 			}
 		}
 	}
 	if desired := orphans(specOf(app)); desired != finalizer || desired != slices.Contains(app.GetFinalizers(), orphanFinalizer) {
-		problems = append(problems, &failure{ownsDesiredFields,
-			fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired), ""})
+		problems = append(problems, &failure{invariant: ownsDesiredFields,
+			text: fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired)})
 	}
 	return problems
 }
@@ -370,8 +370,8 @@ func checkTransitionTimes(versions []version) []*failure {
 		for _, conditionType := range []string{"Ready", "Synced", "Available", "Stalled"} {
 			old, current := condition(was, conditionType), condition(is, conditionType)
 			if old != nil && current != nil && old["status"] == current["status"] && old["lastTransitionTime"] != current["lastTransitionTime"] {
-				return []*failure{{correctStatus,
-					fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"]), ""}}
+				return []*failure{{invariant: correctStatus,
+					text: fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"])}}
 			}
 		}
 	}
