@@ -147,6 +147,7 @@ type trafficStory struct {
 	fate     fate
 	event    secondEvent
 	operator string
+	policy   string
 }
 
 func trafficStories() (stories []trafficStory) {
@@ -158,7 +159,10 @@ func trafficStories() (stories []trafficStory) {
 			}
 			for _, event := range events {
 				for _, operator := range []string{operatorRuns, operatorRestarts, operatorIsDown} {
-					stories = append(stories, trafficStory{change, fate, event, operator})
+					stories = append(stories, trafficStory{change, fate, event, operator, "Abort"})
+				}
+				if fate.name == "released" {
+					stories = append(stories, trafficStory{change, fate, event, operatorRuns, "Yield"})
 				}
 			}
 		}
@@ -167,7 +171,7 @@ func trafficStories() (stories []trafficStory) {
 }
 
 func (s trafficStory) parts() []string {
-	return []string{s.change.name, s.fate.name, s.event.name, s.operator}
+	return []string{s.change.name, s.fate.name, s.event.name, s.operator, s.policy}
 }
 
 // has reports whether one of the names is a part of the story.
@@ -178,7 +182,7 @@ func (s trafficStory) has(names ...string) bool {
 // play tells the story in a cluster that runs the first release.
 func (s trafficStory) play(c *trafficCluster) {
 	s.fate.prepare(c)
-	c.apply(firstRelease, secondRelease, s.change.after, s.fate.mistake)
+	c.apply(firstRelease, secondRelease, s.change.after, s.fate.mistake, "conflictPolicy: "+s.policy)
 	s.event.happen(c)
 
 	if s.operator == operatorRestarts {
