@@ -2,30 +2,16 @@ package plugin
 
 import (
 	"context"
-	"fmt"
-	"runtime"
 	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"golang.org/x/sync/errgroup"
 
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-var (
-	goodRelease      = podValues{image: "shop:1", mode: "one", memory: "100Mi"}
-	correctedRelease = podValues{image: "shop:3", mode: "three", memory: "300Mi"}
-	followingRelease = podValues{image: "shop:4", mode: "four", memory: "400Mi"}
-
-	badReleases = []podValues{
-		{image: "shop:bad", mode: "two", memory: "200Mi"},
-		{image: unpullableImage, mode: "two", memory: "200Mi"},
-	}
-)
-
-// reaction is a kubectl command in response to the bad release. DEPLOYMENT stands for its object.
+// reaction is a kubectl command in response to the bad release.
 type reaction struct {
 	command string
 	// value is the hotfix, which may go only after a preview has shown it.
@@ -33,16 +19,16 @@ type reaction struct {
 }
 
 var (
-	scaleUp  = reaction{command: "scale DEPLOYMENT --replicas=4"}
-	setImage = reaction{command: "set image DEPLOYMENT app=shop:fix", value: "shop:fix"}
+	scaleUp  = reaction{command: "scale deployment/NAME --replicas=4"}
+	setImage = reaction{command: "set image deployment/NAME app=shop:fix", value: "shop:fix"}
 
 	otherReactions = []reaction{
 		setImage,
-		{command: "set env DEPLOYMENT MODE=patched", value: "patched"},
-		{command: "set resources DEPLOYMENT --limits=memory=999Mi", value: "999Mi"},
-		{command: "rollout restart DEPLOYMENT"},
-		{command: "rollout undo DEPLOYMENT"},
-		{command: "rollout pause DEPLOYMENT"},
+		{command: "set env deployment/NAME MODE=patched", value: "patched"},
+		{command: "set resources deployment/NAME --limits=memory=999Mi", value: "999Mi"},
+		{command: "rollout restart deployment/NAME"},
+		{command: "rollout undo deployment/NAME"},
+		{command: "rollout pause deployment/NAME"},
 	}
 )
 
@@ -66,7 +52,7 @@ func onCallJourneys() (journeys []onCallJourney) {
 	for _, other := range otherReactions {
 		combinations = append(combinations, []reaction{other}, []reaction{scaleUp, other})
 	}
-	for _, bad := range badReleases {
+	for _, bad := range []podValues{badRelease, stalledRelease} {
 		for _, reactions := range combinations {
 			for _, wayOut := range []string{byRollback, byPreviousFile, byCorrectedFile} {
 				policy := []string{"Share", "Absorb"}[len(journeys)%2]
@@ -105,7 +91,7 @@ func (j onCallJourney) play(ctx context.Context, p *personOnCall) {
 	p.apply(ctx, goodRelease, 2)
 	p.apply(ctx, j.bad, 2)
 	for _, r := range j.reactions {
-		p.run(ctx, "kubectl "+strings.Replace(r.command, "DEPLOYMENT", "deployment/"+p.app, 1)+" --namespace="+namespace)
+		p.run(ctx, p.command(r.command))
 	}
 	wanted, count := j.wanted()
 	before := p.template(ctx)
@@ -126,44 +112,26 @@ func (j onCallJourney) play(ctx context.Context, p *personOnCall) {
 	for ; command != ""; sent++ {
 		p.Expect(sent).To(BeNumerically("<", 6), "the advice does not end")
 		if sent >= limit {
-			p.Expect(p.runningPods(ctx)).To(HaveEach(wanted), "the wanted pods do not run after %d commands", sent)
+			p.expectRelease(ctx, wanted, count, "the recovery takes too many commands")
 		}
 		command = p.follow(ctx, command)
 		p.Expect(p.template(ctx)).To(BeElementOf(before, wanted), "the bad release or a mix of releases went out")
 		p.Expect(*p.deployment(ctx).Spec.Replicas).To(Equal(count), "the added pods are gone")
 	}
 
-	p.Expect(p.runningPods(ctx)).To(And(HaveLen(int(count)), HaveEach(wanted)), "the wanted pods do not run")
+	p.expectRelease(ctx, wanted, count, "another release runs")
 	for _, r := range j.reactions {
 		p.Expect(p.transcript).To(ContainSubstring(r.value), "no preview has shown the hotfix")
 	}
-	p.apply(ctx, followingRelease, count)
-	p.Expect(p.runningPods(ctx)).To(HaveEach(followingRelease), "the next release does not go out")
 }
 
-var _ = It("After a bad release and a reaction with kubectl, the first advice leads to the wanted pods", withControllers, func(ctx SpecContext) {
+var _ = It("After a bad release and a change with kubectl, the printed commands lead to a working release", withControllers, func(ctx SpecContext) {
 	const sampleStep = 5
-	journeys := onCallJourneys()
-	failures := make([]string, len(journeys))
-	var running errgroup.Group
-	running.SetLimit(8)
-	for n, j := range journeys {
-		if n%sampleStep != 0 && !suite.Full() {
-			continue
+	var incidents []incident
+	for n, j := range onCallJourneys() {
+		if n%sampleStep == 0 || suite.Full() {
+			incidents = append(incidents, incident{name: j.String(), policy: "hotfixPolicy: " + j.hotfixPolicy, play: j.play})
 		}
-		running.Go(func() error {
-			defer GinkgoRecover()
-			p := &personOnCall{app: fmt.Sprint("web-", n), hotfixPolicy: j.hotfixPolicy}
-			p.Gomega = NewGomega(func(message string, _ ...int) { // the other journeys go on, so that one run lists all failures
-				failures[n] = fmt.Sprintf("journey: %s: %s\n%s\n", j, message, p.transcript)
-				runtime.Goexit()
-			})
-			j.play(ctx, p)
-			return env.Client.Delete(ctx, p.application(ctx))
-		})
 	}
-	Expect(running.Wait()).To(Succeed())
-	if report := strings.Join(failures, ""); report != "" {
-		Fail(report)
-	}
+	playIncidents(ctx, incidents)
 })

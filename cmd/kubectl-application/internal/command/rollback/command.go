@@ -40,7 +40,8 @@ It exits with 1 if there is no such revision, if no spec can express it, or if a
 Without --to-revision, it also does if the revision needs a ServiceAccount, ConfigMap, Secret, claim, PriorityClass or RuntimeClass
 that was deleted, or if the Deployment has zero replicas and the default would skip a release that status.history lacks.
 A replica count that was raised by hand enters the spec too. If a pause or another conflict keeps the pods from changing, the command
-changes only the spec, exits with 0, and prints the next step.
+changes only the spec, exits with 0, and prints the next step. If the held-back spec already has an earlier release that has worked, the
+command changes nothing, exits with 0, and prints both choices.
 The next apply of your file, client-side or server-side, undoes the rollback.
 
 For related tasks, use kubectl on the Deployment:

@@ -61,7 +61,12 @@ func Recorded(app *v1alpha1.Application, replicaSet *appsv1.ReplicaSet) (v1alpha
 
 // Image returns the image of a ReplicaSet's main container, or of its first one if the main container had another name.
 func Image(app *v1alpha1.Application, replicaSet *appsv1.ReplicaSet) string {
-	containers := replicaSet.Spec.Template.Spec.Containers
+	return ImageOf(app, &replicaSet.Spec.Template)
+}
+
+// ImageOf is like Image, for a pod template.
+func ImageOf(app *v1alpha1.Application, template *corev1.PodTemplateSpec) string {
+	containers := template.Spec.Containers
 	if len(containers) == 0 {
 		return ""
 	}

@@ -17,6 +17,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
+// The choice of a revision, in the order of the code:
+//
+//  1. A revision that the user names is restored, with a warning if it is not known to work.
+//  2. If the spec is held back but equals a revision of Rank, the spec may be right already:
+//     - if a hotfix has overwritten its pod template, the rollback fails, and names the choices;
+//     - if that revision has worked and precedes the running release, a manual rollback changes nothing, and names the choices.
+//  3. Otherwise the choice is the first revision of Rank that changes the spec. The rollback fails instead if it cannot restore
+//     that revision, or if the previous release differs from the spec only in the fields of a hotfix.
+//  4. At zero replicas, the rollback also fails if that choice skips a release that is missing from the history.
+
 // request holds the inputs that the plans for all revisions share.
 type request struct {
 	state *state.State
@@ -35,23 +45,30 @@ type candidate struct {
 
 // planFor plans the rollback to the revision with a number, or to the default revision for 0.
 func (r *request) planFor(number int64) (*Plan, error) {
-	app := r.state.App
-	if number == 0 {
-		p, err := r.planForDefault()
-		if err == nil && r.isManual && p.skipsDesired {
-			p, err = r.restoreOverHotfixes(candidate{p.ReplicaSet, p.number})
-		}
-		if err != nil {
-			return nil, err
-		}
-		switch {
-		case len(app.Status.History) == 0:
-			p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked", app.Name, p.number)
-		case StandingOf(r.state, p.ReplicaSet) == Unknown:
-			p.warn("revision %d is older than status.history, so it is not known whether it worked", p.number)
-		}
-		return p, nil
+	if number != 0 {
+		return r.planForNumber(number)
 	}
+	ranked := Rank(r.state)
+	p, err := r.planForHeldBackSpec(ranked)
+	if p != nil || err != nil {
+		return p, err
+	}
+	p, err = r.planForDefault(ranked)
+	if err != nil {
+		return nil, err
+	}
+
+	switch app := r.state.App; {
+	case len(app.Status.History) == 0:
+		p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked", app.Name, p.number)
+	case StandingOf(r.state, p.ReplicaSet) == Unknown:
+		p.warn("revision %d is older than status.history, so it is not known whether it worked", p.number)
+	}
+	return p, nil
+}
+
+func (r *request) planForNumber(number int64) (*Plan, error) {
+	app := r.state.App
 	c := candidate{revision.Find(r.state.ReplicaSets, number), number}
 	if c.replicaSet == nil {
 		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no revision %d. List the revisions:\n  %s",
@@ -72,33 +89,69 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	return p, nil
 }
 
-// planForDefault plans the rollback to the best revision whose restoration changes the spec. If that revision cannot be
-// restored, it fails: returning to an even older release is the user's decision.
-func (r *request) planForDefault() (*Plan, error) {
-	app, all := r.state.App, Rank(r.state)
-	if !isApplied(app) {
-		// If the spec has rolled out before, the last change was not a release but a hotfix, which no edit of the spec undoes.
-		for _, c := range all {
-			if c.Standing == Unknown && len(app.Status.History) > 0 {
-				break
-			}
-			if p, err := r.restore(candidate{c.ReplicaSet, c.Number}); err == nil && len(p.Steps) == 0 && !p.skipsDesired {
-				if err := r.hotfixError(p); err != nil {
-					return nil, err
-				}
-			}
+// planForHeldBackSpec handles a spec that is not applied now, but has rolled out before. It returns neither a plan nor an error
+// if the rollback is to edit the spec as usual.
+func (r *request) planForHeldBackSpec(ranked []Ranked) (*Plan, error) {
+	app := r.state.App
+	if isApplied(app) {
+		return nil, nil
+	}
+	for _, c := range ranked {
+		if c.Standing == Unknown && len(app.Status.History) > 0 {
+			break
+		}
+		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
+		equalsSpec := err == nil && len(p.Steps) == 0 && !p.skipsDesired
+		if !equalsSpec {
+			continue
+		}
+		if err := r.hotfixError(p); err != nil {
+			return nil, err
+		}
+		if r.isManual && c.Standing == Served {
+			p.Running = r.laterRunningRelease(p)
+		}
+		if p.Running != nil {
+			return p, nil
 		}
 	}
+	return nil, nil
+}
 
-	// Take the first revision that changes the spec.
+// laterRunningRelease returns the plan for the running revision, if a conflict or a pause keeps the spec's earlier release from
+// replacing it. Otherwise it returns nil. A person's revert and the apply of a stale pipeline both leave this state.
+func (r *request) laterRunningRelease(ofSpec *Plan) *Plan {
+	conflicts, err := ofSpec.Conflicts(true)
+	isHeldBack := len(conflicts) > 0 || r.state.App.Spec.Paused
+	if err != nil || !isHeldBack {
+		return nil
+	}
+	running := revision.Current(r.state.Deployment, r.state.ReplicaSets)
+	if running == nil || revision.FirstNumber(running) <= revision.FirstNumber(ofSpec.ReplicaSet) {
+		return nil
+	}
+	p, err := r.restore(candidate{running, revision.Number(running)})
+	if err != nil || len(p.Steps) == 0 {
+		return nil // without steps, it is the same release, as after kubectl rollout restart
+	}
+	return p
+}
+
+// planForDefault plans the rollback to the best revision whose restoration changes the spec. If that revision cannot be
+// restored, it fails: returning to an even older release is the user's decision.
+func (r *request) planForDefault(ranked []Ranked) (*Plan, error) {
+	app := r.state.App
 	var hotfix error
-	for _, c := range all {
-		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
+	for _, c := range ranked {
+		p, err := r.restoreByDefault(candidate{c.ReplicaSet, c.Number})
 		if err != nil {
 			return nil, err
 		}
 		if len(p.Steps) > 0 {
 			return p, r.checkSkipped(c, p)
+		}
+		if r.isManual && offersAsPrevious(hotfix, c) {
+			break // an older revision would skip that release
 		}
 		hotfix = cmp.Or(hotfix, r.hotfixError(p))
 		if hotfix != nil && !isApplied(app) {
@@ -129,7 +182,7 @@ func (r *request) checkSkipped(chosen Ranked, plan *Plan) error {
 		if isRecorded || c.number <= max(revision.Number(chosen.ReplicaSet), skipped.number) {
 			continue
 		}
-		p, err := r.restore(c)
+		p, err := r.restoreByDefault(c)
 		if err == nil && len(p.Steps) == 0 {
 			continue // this is the release to undo
 		}

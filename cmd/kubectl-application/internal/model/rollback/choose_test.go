@@ -26,7 +26,7 @@ func TestRollbackAtZeroReplicasSkipsNoRevisionThatMayHaveWorked(t *testing.T) {
 			r.state.ReplicaSets = append(r.state.ReplicaSets, *revisionOf(t, n+1, "image: "+image, ""))
 		}
 
-		_, err := r.planForDefault()
+		_, err := r.planFor(0)
 
 		if (err == nil) != (c.refusal == "") || !strings.Contains(fmt.Sprint(err), c.refusal) {
 			t.Errorf("%s: got %v, want %q", name, err, c.refusal)

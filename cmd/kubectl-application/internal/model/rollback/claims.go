@@ -36,7 +36,7 @@ func (p *Plan) findClaims() {
 			isListed := slices.ContainsFunc(p.Differences, func(d Difference) bool { return managedfields.IsWithin(path, d.Path) })
 			if !entry.IsStandardKubectl() && !ownership.IsKey(path) && !isListed {
 				reason := "stays: shared with " + words.Managers([]managedfields.Manager{entry.Manager})
-				p.Differences = append(p.Differences, Difference{spec.Step{Path: path.Copy(), Before: p.child.LiveAt(path)}, reason})
+				p.Differences = append(p.Differences, Difference{Step: spec.Step{Path: path.Copy(), Before: p.child.LiveAt(path)}, Reason: reason})
 			}
 		}
 	}

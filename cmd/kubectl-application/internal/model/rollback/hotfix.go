@@ -1,6 +1,7 @@
 package rollback
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -45,7 +46,8 @@ func (r *request) previousRelease(beforeHotfix *Plan) *Plan {
 		return nil
 	}
 	for _, c := range Rank(r.state) {
-		if c.Number > beforeHotfix.number {
+		// An undo gives an earlier release a higher number.
+		if c.Number > beforeHotfix.number && revision.FirstNumber(c.ReplicaSet) > revision.FirstNumber(beforeHotfix.ReplicaSet) {
 			continue
 		}
 		p, err := r.restoreOverHotfixes(candidate{c.ReplicaSet, c.Number})
@@ -57,6 +59,12 @@ func (r *request) previousRelease(beforeHotfix *Plan) *Plan {
 		}
 	}
 	return nil
+}
+
+// offersAsPrevious reports whether an error is a *HotfixError that offers a revision as the previous release.
+func offersAsPrevious(err error, c Ranked) bool {
+	hotfix, isHotfix := errors.AsType[*HotfixError](err)
+	return isHotfix && hotfix.previous != nil && hotfix.previous.ReplicaSet == c.ReplicaSet
 }
 
 func (e *HotfixError) Error() string {
@@ -74,17 +82,21 @@ func (e *HotfixError) Error() string {
 		wanted := redact.Text(e.Redact, path, p.child.DesiredAt(path), "none")
 		fmt.Fprintf(&b, "  %s is %s, owned by %s; the spec has %s\n", printable.Text(conflict.Field), running, words.Owners(conflict.FieldConflict), wanted)
 	}
+
+	specImage := printable.Text(p.State.App.Spec.Image)
+	liveImage := printable.Text(revision.ImageOf(p.State.App, &p.State.Deployment.Spec.Template))
 	if e.previous != nil {
-		image := printable.Text(revision.Image(p.State.App, e.previous.ReplicaSet))
-		fmt.Fprintf(&b, "To return to the previous release, with image %s:\n  %s\n", image, revisionCommand(e.target, name, e.previous.number))
+		fmt.Fprintf(&b, "If release %s is the mistake, return to the previous release, with image %s:\n  %s\n",
+			specImage, e.previous.Image(), e.previous.Command(e.target))
 	}
-	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec:\n  %s\n", e.keepCommand())
+	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec, and stay on image %s:\n  %s\n", liveImage, e.keepCommand())
 
 	repeat := ""
 	if p.skipsDesired && e.previous == nil {
 		repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.number)
 	}
-	fmt.Fprintf(&b, "To deploy the spec's values instead, take the conflicting fields%s:\n  %s", repeat, TakeCommand(e.target, name, e.conflicts))
+	fmt.Fprintf(&b, "If the hotfix is the mistake, take the conflicting fields to deploy the spec's values, with image %s%s:\n  %s",
+		specImage, repeat, TakeCommand(e.target, name, e.conflicts))
 	return b.String()
 }
 

@@ -18,10 +18,12 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -41,6 +43,9 @@ type Plan struct {
 	OneTime []managedfields.Manager
 	// KeepsHotfix is set if the spec gets a live value that only other managers own.
 	KeepsHotfix bool
+	// Running is the plan for the running revision. It is set if the spec already has an earlier release, which is held back.
+	// Either release can be the mistake, so this plan has no steps.
+	Running *Plan
 	// Warnings are sentences without a final period. They are escaped.
 	Warnings []string
 
@@ -68,12 +73,13 @@ type Plan struct {
 type Difference struct {
 	spec.Step
 	Reason string
+	// IsLeftByHotfix is set if the field leaves the spec, and stays only because a hotfix has changed its value.
+	IsLeftByHotfix bool
 }
 
 // Options describe a rollback.
 type Options struct {
-	// Revision is the revision to restore. 0 chooses the first one of Rank whose restoration changes the spec; it is an
-	// error if there is none.
+	// Revision is the revision to restore. 0 chooses the default, as choose.go describes.
 	Revision int64
 	// IsManual is set if a person runs the rollback, and not a CI job. The spec then gets a count that was raised by hand, and
 	// the revision's values for the fields of a hotfix.
@@ -123,6 +129,14 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, o Options) (*P
 
 // Revision returns the number of the revision to restore.
 func (p *Plan) Revision() int64 { return p.number }
+
+// Image returns the escaped image of the revision to restore.
+func (p *Plan) Image() string { return printable.Text(revision.Image(p.State.App, p.ReplicaSet)) }
+
+// Command returns the command that restores the revision.
+func (p *Plan) Command(target shell.Target) string {
+	return revisionCommand(target, p.State.App.Name, p.number)
+}
 
 // Deployment returns the live Deployment on which the plan is based.
 func (p *Plan) Deployment() *unstructured.Unstructured { return p.child.Live }

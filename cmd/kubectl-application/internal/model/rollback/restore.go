@@ -22,6 +22,23 @@ func (r *request) restore(c candidate) (*Plan, error) { return r.plan(c, false) 
 // Their live values stay until the user takes those fields, which then deploys the revision, and no mix of two releases.
 func (r *request) restoreOverHotfixes(c candidate) (*Plan, error) { return r.plan(c, true) }
 
+// restoreByDefault plans the rollback to a revision that the user has not named. A manual rollback replaces hotfixes in the spec,
+// unless it would change nothing else.
+func (r *request) restoreByDefault(c candidate) (*Plan, error) {
+	p, err := r.restore(c)
+	if !r.isManual {
+		return p, err
+	}
+	if err != nil {
+		// The mix of the revision and the spec can be invalid, as with a request above a limit.
+		return r.restoreOverHotfixes(c)
+	}
+	if len(p.Steps) > 0 && p.skipsDesired {
+		return r.restoreOverHotfixes(c)
+	}
+	return p, nil
+}
+
 func (r *request) plan(c candidate, replacesHotfixes bool) (*Plan, error) {
 	managed := managedfields.Recorded(r.child.Live)
 	p := &Plan{
@@ -148,7 +165,7 @@ func (p *Plan) findMisplacedItems() error {
 	}
 	for _, c := range templateOf(next.Object).changesTo(p.old) {
 		if c.isOrder {
-			p.Differences = append(p.Differences, Difference{c.Step, "the items that the spec does not set keep their places"})
+			p.Differences = append(p.Differences, Difference{Step: c.Step, Reason: "the items that the spec does not set keep their places"})
 		}
 	}
 	return nil

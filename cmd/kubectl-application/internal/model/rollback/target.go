@@ -87,8 +87,10 @@ func (s *selection) whole(path fieldpath.Path, v versions) any {
 		s.KeepsHotfix = true
 		return v.old
 	case len(owners) > 0 && s.replacesHotfix(path, v, owners):
-		if v.old == nil {
-			s.skip(path, v, "stays: owned by "+words.Managers(owners))
+		if v.old == nil && v.live != nil {
+			s.Differences = append(s.Differences, Difference{
+				Step: spec.Step{Path: path, Before: v.live}, Reason: "stays: owned by " + words.Managers(owners), IsLeftByHotfix: true,
+			})
 		}
 		return v.old
 	case len(owners) > 0:
@@ -138,7 +140,7 @@ func (s *selection) remove(path fieldpath.Path, v versions) any {
 // skip leaves a field as the spec has it.
 func (s *selection) skip(path fieldpath.Path, v versions, reason string) any {
 	if !reflect.DeepEqual(v.live, v.old) {
-		s.Differences = append(s.Differences, Difference{spec.Step{Path: path, Before: v.live, After: v.old}, reason})
+		s.Differences = append(s.Differences, Difference{Step: spec.Step{Path: path, Before: v.live, After: v.old}, Reason: reason})
 	}
 	return v.desired
 }

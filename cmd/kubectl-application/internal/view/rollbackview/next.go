@@ -2,6 +2,7 @@ package rollbackview
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/utils/ptr"
 
@@ -15,7 +16,12 @@ type step struct{ purpose, command string }
 
 // Next prints the commands that continue the rollback, and says so if the pods stay until then.
 func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
+	lead := "Next,"
 	switch cause := whyPodsStay(p, conflicts); {
+	case p.Running != nil:
+		fmt.Fprintf(v.Out, "Nothing was changed. The spec already has an earlier release, which is held back because %s.\n", cause)
+		lead = fmt.Sprintf("If the Deployment's release, with image %s, is the mistake, deploy the spec, with image %s. To do so,",
+			p.Running.Image(), p.Image())
 	case len(p.Steps) == 0:
 		// The preview has said that nothing changes.
 	case cause != "":
@@ -24,10 +30,16 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 	case p.ReplicaSet == revision.Current(p.State.Deployment, p.State.ReplicaSets):
 		fmt.Fprintf(v.Out, "No pod is replaced, because revision %d is running already. If that is the bad release, repeat the rollback.\n", p.Revision())
 	}
-	lead := "Next,"
+	if v.offerRemoval(p) {
+		lead = "Then"
+	}
 	for _, s := range v.steps(p, conflicts) {
 		fmt.Fprintf(v.Out, "%s %s:\n  %s\n", lead, s.purpose, s.command)
 		lead = "Then"
+	}
+	if p.Running != nil {
+		fmt.Fprintf(v.Out, "If the spec is the mistake, as after an apply of an outdated file, stay on revision %d, with image %s:\n  %s\n",
+			p.Running.Revision(), p.Running.Image(), p.Running.Command(v.Target))
 	}
 	if keep := p.KeepYieldedCommand(v.Target); keep != "" {
 		fmt.Fprintf(v.Out, "The spec still differs from the revision in fields that are yielded. Put the revision's values into the spec:\n  %s\n", keep)
@@ -36,6 +48,24 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n",
 			v.Target.Kubectl("application", "take", p.State.App.Name, "--shared"))
 	}
+}
+
+// offerRemoval prints the command that removes the fields which only a hotfix keeps in the pods, and reports whether there are any.
+func (v Printer) offerRemoval(p *rollback.Plan) bool {
+	args := []string{"application", "take", p.State.App.Name, "--object=deployment", "--remove"}
+	var values []string
+	for _, d := range p.Differences {
+		if d.IsLeftByHotfix {
+			args = append(args, "--field="+d.Path.String())
+			values = append(values, v.value(d.Step, d.Before))
+		}
+	}
+	if len(values) == 0 {
+		return false
+	}
+	fmt.Fprintf(v.Out, "Unless revision %d needs the hotfix, remove it, or the pods keep %s:\n  %s\n",
+		p.Revision(), strings.Join(values, " and "), v.Target.Kubectl(args...))
+	return true
 }
 
 // whyPodsStay returns the reason why the restored spec replaces no pod yet, or "".
