@@ -81,6 +81,8 @@ type runningTrip struct {
 	isAutoscaled, hasPolicy bool
 	// pinsRestart puts the annotation of kubectl rollout restart into the original manifest.
 	pinsRestart bool
+	// hasNullAnnotations writes the pods' annotations as a chart does if it has none.
+	hasNullAnnotations bool
 }
 
 var _ = DescribeTable("A running workload is adopted, released and exported, and keeps its pods, count and values, if it was applied", withControllers,
@@ -90,6 +92,9 @@ var _ = DescribeTable("A running workload is adopted, released and exported, and
 		original := fmt.Sprintf(runningOriginal, "")
 		if trip.pinsRestart {
 			original = fmt.Sprintf(runningOriginal, restartedAt+": yesterday")
+		}
+		if trip.hasNullAnnotations {
+			original = strings.Replace(original, "annotations: {}", "annotations: null", 1)
 		}
 		if trip.hasPolicy {
 			hardenPods(ctx)
@@ -141,6 +146,7 @@ var _ = DescribeTable("A running workload is adopted, released and exported, and
 		expectOnlyLosses(ctx, "from the exported file", released, permitted, exported)
 	},
 	Entry("client-side, with an autoscaler", runningTrip{mode: clientSide, isAutoscaled: true}),
+	Entry("client-side, with null annotations", runningTrip{mode: clientSide, hasNullAnnotations: true}),
 	Entry("server-side, with an autoscaler", runningTrip{mode: serverSide, isAutoscaled: true}),
 	Entry("client-side, under a policy and with a restart annotation", runningTrip{mode: clientSide, hasPolicy: true, pinsRestart: true}),
 	Entry("server-side, under a policy and with a restart annotation", runningTrip{mode: serverSide, hasPolicy: true, pinsRestart: true}),
@@ -154,11 +160,37 @@ var _ = It("After the export's step for the count, a variable that is deleted fr
 	scale(ctx, "kube-controller-manager", 3)
 	succeeds(ctx, "import", "web", "--adopt", "--yes")
 	exported := exportAndLeave(ctx)
+	Expect(exported.stderr).To(ContainSubstring("a client-side kubectl apply"))
 	edited := regexp.MustCompile(` *- name: OLD\n.*\n`).ReplaceAllString(exported.stdout, "")
 	kubectlInNamespace(ctx, edited, "apply", "--filename=-")
 	Expect(theContainer(ctx).Env).To(ConsistOf(HaveField("Name", "MODE")))
 	Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 })
+
+var _ = It("An export says that kubectl replace changes the pod template of a restarted Deployment", func(ctx SpecContext) {
+	givenSynced(ctx, "{image: a:1}")
+	mustKubectl(ctx, "rollout", "restart", "deployment/web")
+	exported := plugin(ctx, "export", "web")
+	kubectlInNamespace(ctx, exported.stdout, "replace", "--filename=-")
+	Expect(theDeployment(ctx).Spec.Template.Annotations).NotTo(HaveKey(restartedAt))
+	Expect(exported.stderr).To(And(MatchRegexp("kubectl replace.*pods are replaced"), Not(ContainSubstring("keeps it"))))
+})
+
+var _ = DescribeTable("Import and export keep a default pull policy only if it is an applied Always:",
+	func(ctx SpecContext, fields string, isKept bool) {
+		kubectlInNamespace(ctx, `---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}}, spec: {restartPolicy: Always, containers: [{name: app, `+fields+`}]}}}}`, "apply", "--filename=-")
+		imported := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		for _, file := range []string{imported, succeeds(ctx, "export", "web")} {
+			Expect(strings.Contains(file, "imagePullPolicy")).To(Equal(isKept), file)
+			Expect(file).NotTo(ContainSubstring("restartPolicy"))
+		}
+	},
+	Entry("an applied Always", "image: shop, imagePullPolicy: Always", true),
+	Entry("the server's Always", "image: shop", false),
+	Entry("an applied IfNotPresent", "image: 'shop:1', imagePullPolicy: IfNotPresent", false),
+)
 
 var _ = Describe("An import", func() {
 	It("leaves out the labels of a restore, but no other label of Velero, and warns of the selector in a copy", func(ctx SpecContext) {

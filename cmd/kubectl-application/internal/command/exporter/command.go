@@ -64,7 +64,8 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 			child = conversion.WithoutReplicas(child)
 		}
 		plain := conversion.Plain(s.App, withoutDefaults(ctx, f, create, child))
-		manifestview.LeftOutAnnotations(f.ErrOut, child.GetKind(), conversion.OmitRewritten(plain, child))
+		ofObject, ofPods := conversion.OmitRewritten(plain, child)
+		manifestview.LeftOutAnnotations(f.ErrOut, child.GetKind(), ofObject, ofPods)
 		if err := p.Manifest(plain, conversion.SelectorNote(child)); err != nil {
 			return err
 		}

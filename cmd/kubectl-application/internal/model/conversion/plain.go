@@ -70,9 +70,11 @@ func SelectorNote(child *unstructured.Unstructured) string {
 // OmitRewritten removes the annotations that a known program keeps updating from the manifest of a live child, and returns
 // their names. A file that pins the time of a restart would replace the pods after the next restart. An annotation stays if an
 // applied manifest has it, because the apply of a file without it would delete it.
-func OmitRewritten(manifest, live *unstructured.Unstructured) (names []string) {
+//
+// An emptied map stays, because a client-side apply without it can delete all live annotations.
+func OmitRewritten(manifest, live *unstructured.Unstructured) (ofObject, ofPods []string) {
 	isApplied := tools.InAppliedManifest(live)
-	for _, place := range []fieldpath.Path{annotationsOfObject, annotationsOfPods} {
+	omitFrom := func(place fieldpath.Path) (names []string) {
 		annotations, _ := ownership.ValueAt(manifest.Object, place).(map[string]any)
 		for _, name := range slices.Sorted(maps.Keys(annotations)) {
 			path := append(place.Copy(), fieldpath.FieldNameElement(name))
@@ -81,12 +83,7 @@ func OmitRewritten(manifest, live *unstructured.Unstructured) (names []string) {
 				names = append(names, name)
 			}
 		}
-
-		// A client-side apply deletes the whole map if only the last applied manifest has it.
-		if len(annotations) == 0 && !isApplied(place) {
-			metadata, _ := ownership.ValueAt(manifest.Object, place[:len(place)-1]).(map[string]any)
-			delete(metadata, "annotations")
-		}
+		return names
 	}
-	return names
+	return omitFrom(annotationsOfObject), omitFrom(annotationsOfPods)
 }

@@ -21,11 +21,21 @@ func chosenFields(object *unstructured.Unstructured) *fieldpath.Set {
 	isApplied := tools.InAppliedManifest(object)
 	chosen := fieldpath.NewSet()
 	for path := range keyedFields(object).Leaves().All() {
-		if isApplied(path) && !ownership.IsKey(path) && !record.HasDefault(object, path) {
+		if !isApplied(path) || ownership.IsKey(path) {
+			continue
+		}
+		if !record.HasDefault(object, path) || alwaysPulls(object, path) {
 			chosen.Insert(withIndexes(object, path))
 		}
 	}
 	return chosen
+}
+
+// alwaysPulls reports whether a field is the pull policy Always. That is the default only for the tag latest, so a file without the
+// field would get IfNotPresent with another tag.
+func alwaysPulls(object *unstructured.Unstructured, path fieldpath.Path) bool {
+	isPolicy := nameOf(path) == "imagePullPolicy" || nameOf(path) == "pullPolicy"
+	return isPolicy && ownership.ValueAt(object.Object, path) == "Always"
 }
 
 // keyedFields returns the fields of an object as managedFields name them. Only the schema has those without an owner, and only

@@ -28,16 +28,22 @@ func LeftOutInstance(out io.Writer, name string) {
 }
 
 // LeftOutAnnotations names the annotations that the manifest of a child lacks, because other programs keep updating them.
-func LeftOutAnnotations(out io.Writer, kind string, names []string) {
-	for _, name := range names {
-		fmt.Fprintf(out, "The annotation %s is left out, because another program keeps updating it. The live %s keeps it.\n", name, kind)
+func LeftOutAnnotations(out io.Writer, kind string, ofObject, ofPods []string) {
+	for _, name := range ofObject {
+		fmt.Fprintf(out, "The annotation %s of the %s is left out, because another program keeps updating it.\n", name, kind)
+	}
+	for _, name := range ofPods {
+		fmt.Fprintf(out, "The annotation %s of the pods is left out, because another program keeps updating it. "+
+			"If your tool removes it from the %s, as Flux and kubectl replace can, the pods are replaced once.\n", name, kind)
 	}
 }
 
 // KeepCountStep prints the command after which a client-side apply of an export keeps the replica count. Removing kubectl's
 // annotation would keep the count too, but the next apply would then remove no field.
 func KeepCountStep(out io.Writer, target shell.Target, name string) {
-	fmt.Fprintf(out, "Warning: kubectl apply of this file would scale the Deployment to one pod, because the last applied manifest has replicas. "+
-		"To prevent that, run this command while the Application still exists:\n  %s | %s\n",
+	fmt.Fprintf(out, "Warning: a client-side kubectl apply of this file would scale the Deployment to one pod, "+
+		"because the last applied manifest has replicas. "+
+		"To prevent that, run this command while the Application still exists:\n  %s | %s\n"+
+		"That command does not protect the count from a server-side apply.\n",
 		target.Kubectl("application", "export", name), target.Kubectl("apply", "set-last-applied", "--create-annotation", "--filename=-"))
 }
