@@ -1,6 +1,8 @@
 package plugin
 
 import (
+	"strings"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 )
@@ -26,16 +28,20 @@ var _ = Describe("A rollback by hand", withControllers, func() {
 		expectNextRelease(ctx, "replicas: 2")
 	})
 
-	It("says that it has discarded a held-back file, and returns to that release when it is repeated", func(ctx SpecContext) {
+	DescribeTable("leaves the previous file in the spec, and wait fails, while that file is held back by", func(ctx SpecContext, command string) {
 		releaseWorkingRevision(ctx, bad)
-		mustKubectl(ctx, "scale", "deployment/web", "--replicas=4")
-		applySpec(ctx, "{image: a:1, replicas: 2}")
-		awaitConflicts(ctx)
-		Expect(succeeds(ctx, "rollback", "web", "--yes")).To(MatchRegexp("No pod is replaced.*repeat the rollback"))
-		awaitRollout(ctx)
-		Expect(succeeds(ctx, "rollback", "web", "--yes")).NotTo(ContainSubstring("No pod is replaced"))
+		mustKubectl(ctx, strings.Fields(command)...)
+		givenHandled(ctx, "{image: a:1, replicas: 2}")
+		generation := theApplication(ctx).Generation
+		printed := succeeds(ctx, "rollback", "web", "--yes")
+		Expect(theApplication(ctx).Generation).To(Equal(generation))
+		Expect(plugin(ctx, "wait", "web").code).To(Equal(1))
+		Expect(pasteWithInput(ctx, commandsIn(printed)[0], "k\ny\n").code).To(BeZero())
 		awaitServing(ctx, "a:1")
-	})
+	},
+		Entry("a raised count", "scale deployment/web --replicas=4"),
+		Entry("a pause", `patch appl/web --type=merge --patch={"spec":{"paused":true}}`),
+	)
 
 	DescribeTable("changes only the image in the spec, says so, and prints the command that replaces the pods, after",
 		func(ctx SpecContext, next string, commands ...string) {
@@ -75,6 +81,9 @@ var _ = Describe("A rollback by hand", withControllers, func() {
 		Eventually(ctx, nextCommand).Should(HavePrefix("kubectl describe pod"))
 		mustKubectl(ctx, "rollout", "pause", "deployment/web")
 		awaitReplicaSet(ctx)
+		Expect(nextCommand(ctx)).To(HavePrefix("kubectl describe pod"))
+		mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG=1")
+		Eventually(ctx, theDeployment).Should(HaveField("Status.ObservedGeneration", theDeployment(ctx).Generation))
 		Expect(nextCommand(ctx)).To(HavePrefix("kubectl describe pod"))
 		succeeds(ctx, "rollback", "web", "--yes")
 		Eventually(ctx, nextCommand).Should(HavePrefix("kubectl rollout resume"))

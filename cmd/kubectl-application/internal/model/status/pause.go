@@ -3,6 +3,8 @@ package status
 import (
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
@@ -41,8 +43,21 @@ func isPausedByHand(s *state.State) bool {
 // onlyOldPodsFail reports whether no failing pod has the Deployment's template. Otherwise a pause may be holding back a bad release.
 func onlyOldPodsFail(s *state.State) bool {
 	current := revision.Current(s.Deployment, s.ReplicaSets)
-	if current == nil {
-		return len(s.ReplicaSets) > 0 // a paused Deployment creates no ReplicaSet for a new template
+	if current != nil {
+		return current.Status.AvailableReplicas == current.Status.Replicas
 	}
-	return current.Status.AvailableReplicas == current.Status.Replicas
+
+	// A paused Deployment creates no ReplicaSet for a new template. That template is no correction if it has the failing images.
+	next := imagesOf(&s.Deployment.Spec.Template.Spec)
+	failsWithSameImages := func(rs appsv1.ReplicaSet) bool {
+		return rs.Status.AvailableReplicas < rs.Status.Replicas && slices.Equal(imagesOf(&rs.Spec.Template.Spec), next)
+	}
+	return len(s.ReplicaSets) > 0 && !slices.ContainsFunc(s.ReplicaSets, failsWithSameImages)
+}
+
+func imagesOf(pod *corev1.PodSpec) (images []string) {
+	for _, container := range slices.Concat(pod.InitContainers, pod.Containers) {
+		images = append(images, container.Image)
+	}
+	return images
 }

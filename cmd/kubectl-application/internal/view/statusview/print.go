@@ -126,9 +126,18 @@ func HistoryRows(history []v1alpha1.Revision, now time.Time) [][]table.Cell {
 	for _, entry := range history {
 		number, generation := strconv.FormatInt(entry.Number, 10), strconv.FormatInt(entry.Generation, 10)
 		row := table.Row(number, table.Age(now, entry.Time.Time)+" ago", generation)
-		rows = append(rows, append(row, table.Cell{Text: entry.Image, Tail: true})) // the images differ in their tags
+		image := table.Cell{Text: entry.Image, Short: withShortDigest(entry.Image), Tail: true} // the images differ in their tags
+		rows = append(rows, append(row, image))
 	}
 	return rows
+}
+
+func withShortDigest(image string) string {
+	name, digest, hasDigest := strings.Cut(image, "@")
+	if !hasDigest {
+		return image
+	}
+	return name + "@" + printable.Bound(digest, len("sha256:01234567…"))
 }
 
 func writeEvents(out io.Writer, terminal cli.Terminal, events []status.Event, now time.Time) error {

@@ -20,6 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 	"mycompany.io/application-operator/test/support/golden"
 )
 
@@ -134,6 +135,17 @@ func TestStatusNamesMutatedFieldsWithoutAnEvent(t *testing.T) {
 		err := writeOne(&out, cli.Terminal{}, status.New(shell.Target{}, s, nil), statustest.Now)
 		if err != nil || strings.Contains(out.String(), message) != isPrinted {
 			t.Errorf("%s: got %v:\n%s", reason, err, &out)
+		}
+	}
+}
+
+func TestHistoryShortensADigestBeforeTheTag(t *testing.T) {
+	image := "registry.example/shop:1.2@sha256:" + strings.Repeat("0123456789abcdef", 4)
+	for width, want := range map[int]string{80: "shop:1.2@sha256:01234567", 0: image} {
+		var out bytes.Buffer
+		err := table.Write(&out, cli.Terminal{Width: width}, HistoryRows([]v1alpha1.Revision{{Image: image}}, statustest.Now)...)
+		if err != nil || !strings.Contains(out.String(), want) {
+			t.Errorf("width %d: got the error %v, and a table without %q:\n%s", width, err, want, &out)
 		}
 	}
 }

@@ -26,6 +26,8 @@ const (
 // Cell is one cell of a table. It always takes one line, because line breaks in its text are escaped.
 type Cell struct {
 	Text string
+	// Short, if set, replaces a text that does not fit, before that is cut.
+	Short string
 	// Colour is one of the colours of package cli, or 0 for the terminal's default.
 	Colour int
 	// Tail keeps the end of a text that must be cut, instead of its beginning. That suits field paths.
@@ -138,6 +140,8 @@ func (c Cell) cut(width int) string {
 	switch {
 	case len(runes) <= width:
 		return c.Text
+	case c.Short != "":
+		return Cell{Text: printable.Text(c.Short), Tail: c.Tail}.cut(width)
 	case c.Tail:
 		return "…" + string(runes[len(runes)-width+1:])
 	default:
