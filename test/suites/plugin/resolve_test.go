@@ -75,3 +75,12 @@ var _ = Describe("Seven conflicts with two managers", func() {
 		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:theirs"))
 	})
 })
+
+var _ = It("The resolve command names the value that each answer leads to", func(ctx SpecContext) {
+	givenSynced(ctx, "{image: a:bad}")
+	mustKubectl(ctx, "set", "image", "deployment/web", "app=a:1")
+	awaitConflicts(ctx)
+	r := pasteWithInput(ctx, "kubectl application resolve web --namespace="+namespace, "t\n")
+	Expect(r.stdout + r.stderr).To(MatchRegexp(`If .* keep .*a:1.*\nIf .* take .*releases the spec's value.*a:bad`))
+	Eventually(ctx, theContainer).Should(HaveField("Image", "a:bad"))
+})

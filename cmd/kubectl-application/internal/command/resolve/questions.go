@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -104,6 +105,9 @@ func (d *decisions) prompt(ctx context.Context, group []conflicts.Conflict, posi
 	if err := table.Write(out, terminal, conflictview.Rows(group, time.Now(), conflictview.FromObject)...); err != nil {
 		return "", err
 	}
+	desired, live := conflictview.Values(&group[0])
+	fmt.Fprintf(out, "If the live value is right, keep it: %s stays.\n", printable.Text(live))
+	fmt.Fprintf(out, "If the live value is the mistake, take the field: that releases the spec's value, %s.\n", printable.Text(desired))
 	for _, owner := range group[0].Owners {
 		if advice := owner.Advice(); advice != "" {
 			fmt.Fprintln(out, advice)

@@ -102,7 +102,6 @@ func Rows(all []conflicts.Conflict, now time.Time, from Column) [][]table.Cell {
 			row := table.Row(c.Namespace, c.Application, c.Reference(), c.Field, desired, live, Owner(owner), age(owner, now))
 			row[3].Tail = true
 			row[4].ComparedWithNext = true
-			row[4].Colour, row[5].Colour = cli.Green, cli.Red
 			rows = append(rows, row[from:])
 		}
 	}
