@@ -251,3 +251,18 @@ Total: 1 changed, 2 unchanged, 0 failed.
 		awaitImages("a:3 a:3 a:1")
 	})
 })
+
+var _ = DescribeTable("take --remove removes a ServiceAccount that kubectl has set, by the field", func(ctx SpecContext, field string) {
+	givenSynced(ctx, "{image: a:1}")
+	mustKubectl(ctx, "set", "serviceaccount", "deployment/web", "debug")
+	remove := []string{"take", "web", "--remove", "--field=.spec.template.spec." + field, "--yes"}
+	succeeds(ctx, remove...)
+	Eventually(ctx, theDeployment).Should(HaveField("Spec.Template.Spec.ServiceAccountName", ""))
+
+	By("refusing once the spec sets the account")
+	expectNextRelease(ctx, "serviceAccountName: shop")
+	Expect(plugin(ctx, remove...).stderr).To(ContainSubstring("remove it from the spec instead"))
+},
+	Entry("serviceAccountName", "serviceAccountName"),
+	Entry("serviceAccount", "serviceAccount"),
+)

@@ -42,13 +42,14 @@ func remove(child *children.Child, fields []string) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	paths, err := pathsToRemove(child, fields)
+	if err != nil {
+		return nil, err
+	}
 	managed := entriesOf(child)
 	var changes []FieldChange
-	for _, text := range fields {
-		path, err := parseField(child, text)
+	for _, path := range paths {
 		switch {
-		case err != nil:
-			return nil, err
 		case child.IsDesired(path):
 			return nil, refuse("the spec of Application %s sets %s of %s: remove it from the spec instead", child.App.Name, words.Path(path), child.Reference())
 		case !slices.ContainsFunc(removable, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) }):
@@ -62,4 +63,25 @@ func remove(child *children.Child, fields []string) (*Change, error) {
 		changes = append(changes, FieldChange{Path: path, From: from, To: &operator, Live: child.LiveAt(path)})
 	}
 	return finishRewrite(VerbTake, child, rewrite, changes)
+}
+
+// accountFields can only be removed together, because the API server restores each from the other.
+var accountFields = []fieldpath.Path{
+	fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName"),
+	fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount"),
+}
+
+func pathsToRemove(child *children.Child, fields []string) (paths []fieldpath.Path, err error) {
+	for _, text := range fields {
+		path, err := parseField(child, text)
+		if err != nil {
+			return nil, err
+		}
+		paths = append(paths, path)
+	}
+	isAccount := func(path fieldpath.Path) bool { return slices.ContainsFunc(accountFields, path.Equals) }
+	if slices.ContainsFunc(paths, isAccount) {
+		paths = append(slices.DeleteFunc(paths, isAccount), accountFields...)
+	}
+	return paths, nil
 }
