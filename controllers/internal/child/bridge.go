@@ -86,8 +86,12 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	s.observe(c, result.Object)
 	if err != nil {
 		c.mem.cache.writeFailedAt(c.cached, s.want, err)
+		return err
 	}
-	return err
+	if interim == yielded.Target {
+		c.mem.bridge.released = nil
+	}
+	return nil
 }
 
 // isRedirected reports whether a Service keeps a selector of another manager that misses the Deployment's pods. Its targets then
