@@ -158,19 +158,19 @@ func (r *Reconciler) applyStatus(ctx, writeCtx context.Context, app *v1alpha1.Ap
 	if slices.ContainsFunc(results, (*outcome.Result).Deferred) {
 		return nil // a transient error is retried before it is reported
 	}
-	derived := status.Derive(app, throttling, r.Clock.Now(), results...)
+	podFailure, history := r.inspectPods(writeCtx, app, mem, history, results)
+	derived := status.Derive(app, throttling, podFailure, r.Clock.Now(), results...)
 	derived.History = history
 	derived.MutationDigest = children.MutationDigest
 	derived.OptionalChildren = children.OptionalChildren
-	r.addPodFailure(writeCtx, app, mem, &derived, results)
 	return r.Reporter.Report(ctx, app, &mem.reported, &derived, results...)
 }
 
-// addPodFailure adds to a status why pods of the Deployment are unavailable, if that is known, and marks a crash in its history.
+// inspectPods returns why pods of the Deployment are unavailable, if that is known, and the history with a mark for any crash.
 // It also warns about a failing release.
-func (r *Reconciler) addPodFailure(
-	ctx context.Context, app *v1alpha1.Application, mem *memory, derived *v1alpha1.ApplicationStatus, results []*outcome.Result,
-) {
+func (r *Reconciler) inspectPods(
+	ctx context.Context, app *v1alpha1.Application, mem *memory, history []v1alpha1.Revision, results []*outcome.Result,
+) (string, []v1alpha1.Revision) {
 	var deployment *appsv1.Deployment
 	for _, result := range results {
 		if live, isDeployment := result.Live.(*appsv1.Deployment); isDeployment && metav1.IsControlledBy(live, app) {
@@ -181,12 +181,13 @@ func (r *Reconciler) addPodFailure(
 	markable := mem.history.Markable(deployment, r.Clock.Now())
 	mem.pods.CountAvailabilityDrops(deployment, markable, r.Clock.Now())
 	cause := mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now())
-	status.AddPodFailure(derived, cause)
+	announced := cause
 	if mem.pods.HasCrashed() {
-		derived.History = mem.history.MarkCrash(deployment, r.Clock.Now())
-		cause = cmp.Or(mem.pods.CrashCause(), cause)
+		history = mem.history.MarkCrash(deployment, r.Clock.Now())
+		announced = cmp.Or(mem.pods.CrashCause(), cause)
 	}
-	r.Reporter.AnnouncePodsFailing(ctx, app, &mem.reported, deployment, derived.History, cause)
+	r.Reporter.AnnouncePodsFailing(ctx, app, &mem.reported, deployment, history, announced)
+	return cause, history
 }
 
 // reserveTimeToReport returns the context for all writes except that of the status. Its earlier deadline leaves time to

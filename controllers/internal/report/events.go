@@ -70,7 +70,7 @@ func (r *Reporter) announce(
 	ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition,
 ) {
 	r.Recorder.Eventf(app, conflictReference(app, reported), eventType, condition.Reason, actionReconcile,
-		"%s", printable.Line(status.ForEvent(condition.Message), maxNote))
+		"%s", status.ForEvent(app, condition.Message, maxNote))
 	logReported(ctx, reported, condition)
 }
 
@@ -81,7 +81,8 @@ func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.
 		isReverted := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
 		isContested := len(child.Conflicts) > 0 || isReverted
 		if child.Live != nil && isContested {
-			r.Recorder.Eventf(child.Live, app, corev1.EventTypeWarning, synced.Reason, actionReconcile, "%s", printable.Line(synced.Message, maxNote))
+			r.Recorder.Eventf(child.Live, app, corev1.EventTypeWarning, synced.Reason, actionReconcile,
+				"%s", status.ForEvent(app, synced.Message, maxNote))
 		}
 	}
 }

@@ -40,7 +40,7 @@ func (s *scenario) step(name string, want ...string) {
 	s.t.Helper()
 	for _, want := range [][]string{want, nil} {
 		recorder := &fixture.Recorder{T: s.t}
-		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
+		derived := status.Derive(s.app, "", "", fixture.Start, s.deployment, s.service)
 		// Use an empty Memory: a process that has just started knows only the live status.
 		(&Reporter{Recorder: recorder}).announceTransitions(s.t.Context(), s.app, &Memory{}, &derived)
 		s.app.Status = fixture.AsStored(s.t, derived)
@@ -142,7 +142,7 @@ func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 	s := newScenario(t)
 	s.conflicts("kubectl")
 	for range 2 {
-		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
+		derived := status.Derive(s.app, "", "", fixture.Start, s.deployment, s.service)
 		r.announceTransitions(t.Context(), s.app, mem, &derived, s.deployment, s.service)
 	}
 	want := []string{"Warning FieldConflict", "Warning FieldConflict on *v1.Deployment"}
@@ -204,7 +204,7 @@ func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 	s := newScenario(t)
 	s.conflicts("kubectl")
 	for range 3 {
-		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
+		derived := status.Derive(s.app, "", "", fixture.Start, s.deployment, s.service)
 		r.announceTransitions(t.Context(), s.app, mem, &derived) // s.app stays as it is
 	}
 	if len(recorder.Events) != 1 {
@@ -254,7 +254,7 @@ func TestRolloutIsAnnouncedOnce(t *testing.T) {
 		{"the rollout has recovered", 3, fixture.Deployment(), []string{"Normal RolledOut"}},
 	} {
 		s.app.Generation, s.deployment.Live, recorder.Events = step.generation, step.live, nil
-		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
+		derived := status.Derive(s.app, "", "", fixture.Start, s.deployment, s.service)
 		(&Reporter{Recorder: recorder}).announceTransitions(t.Context(), s.app, mem, &derived)
 		s.app.Status = fixture.AsStored(t, derived)
 		if diff := cmp.Diff(step.want, recorder.Events); diff != "" {

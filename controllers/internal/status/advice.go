@@ -31,53 +31,38 @@ func sourceOf(sources *desired.Sources, c *outcome.Result, conflict ownership.Co
 }
 
 const (
-	takeField   = "take the field (kubectl application take)"
-	takeOrYield = takeField + " if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
-
+	takeField        = "take the field (kubectl application take)"
 	removeDuplicates = "remove the duplicates from the live list, keeping the entry that matches the spec"
 )
 
-// remedies lists the ways to resolve the conflict on one field.
-func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, field ownership.FieldConflict) string {
+// specEdits lists the edits of the spec that end the conflict on one field. It returns "" if no field of the spec can set that field.
+func specEdits(sources *desired.Sources, c *outcome.Result, valueAt liveValue, field ownership.FieldConflict) string {
 	conflict := field.Conflicts[0]
-	isScaledToZero := conflict.Owner() == managedfields.ScaledToZero
-	excludes := conflict.Against != ""
-
-	// First come the remedies that edit the spec, if one of its fields can set the conflicting one.
-	var ways []string
+	if conflict.Owner() == record.Kept {
+		return "put the kept value into Git"
+	}
 	source, exists := sourceOf(sources, c, conflict)
 	exists = exists && source.Held
-	if c.Intent != nil && !excludes {
+	if c.Intent != nil && conflict.Against == "" {
 		source, exists = sources.ToSet(c.Kind, conflict.Path)
 	}
-	if exists {
-		remove := wayToRemove(source, conflict)
-		if remove != "" && slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Owner().IsHorizontalPodAutoscaler() }) {
-			// No count in the spec would match an autoscaler for long.
-			return remove + " or, if no HorizontalPodAutoscaler scales it any more, " + takeField
-		}
-		set := wayToSet(source, c, valueAt, conflict)
-		if set != "" && !isScaledToZero && !conflict.IsRepeated() {
-			set += " (kubectl application keep)"
-		}
-		ways = append(ways, set, remove)
-	}
-	if isScaledToZero {
-		ways = append(ways, "scale the object to the count in the spec")
+	if !exists {
+		return ""
 	}
 
-	// The last remedy takes the field from its manager.
-	mayKeepWriting := slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) })
+	set := wayToSet(source, c, valueAt, conflict)
+	remove := wayToRemove(source, conflict)
 	switch {
-	case conflict.Owner() == record.Kept:
-		return "put the kept value into Git, or " + takeField
-	case mayKeepWriting && !slices.ContainsFunc(field.Conflicts, ownership.Conflict.IsFirm):
-		ways = append(ways, takeOrYield)
+	case remove != "" && slices.ContainsFunc(field.Conflicts, isWithAutoscaler): // no count in the spec would match for long
+		return remove + ", and so leave it to the HorizontalPodAutoscaler"
+	case set == "" || remove == "":
+		return cmp.Or(set, remove)
 	default:
-		ways = append(ways, takeField)
+		return set + ", or " + remove
 	}
-	return strings.Join(slices.DeleteFunc(ways, func(way string) bool { return way == "" }), ", or ")
 }
+
+func isWithAutoscaler(c ownership.Conflict) bool { return c.Owner().IsHorizontalPodAutoscaler() }
 
 // liveValue returns the value of a field of a live object, and whether it has one.
 type liveValue func(fieldpath.Path) (any, bool)
@@ -107,7 +92,7 @@ func wayToSet(source desired.Source, c *outcome.Result, valueAt liveValue, confl
 	case conflict.IsRepeated():
 		return removeDuplicates
 	case source.Partial != "":
-		return fmt.Sprintf("set it in %s to the live value", source.Partial)
+		return fmt.Sprintf("set the field in %s to the live value", source.Partial)
 	case !source.Copied: // the conflicting field may be the port's name
 		return wayToSetPort(source, c.Kind, conflict)
 	default:
@@ -164,7 +149,7 @@ func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
 	if conflict.Against != "" && managedfields.IsWithin(conflict.Path, conflict.AgainstPath) {
 		return ""
 	}
-	way := "remove it from " + cmp.Or(source.Partial, "the spec")
+	way := "remove the field from " + cmp.Or(source.Partial, "the spec")
 	isInListEntry := slices.ContainsFunc(source.Path[:len(source.Path)-1], func(e fieldpath.PathElement) bool { return e.Key != nil })
 	if isInListEntry && !conflict.IsRepeated() {
 		way += " but keep its list entry" // without the entry, the API server would remove the live one
@@ -172,28 +157,39 @@ func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
 	return way
 }
 
-// advice returns the remedies for all conflicts of a child.
-func advice(sources *desired.Sources, result *outcome.Result) string {
-	var ways []string
-	fields := map[string][]string{}
+// startAfterZero gives the Deployment the spec's pod template before it gets pods again.
+const startAfterZero = "To start the spec's pods, scale the Application to 0, wait until it is Ready, and scale it up again. " +
+	"In Git, that takes two commits. Scaling the Deployment up instead can start the release that was stopped"
+
+// advice returns the remedies for some conflicting fields of a child: the edits of the spec, and then taking the fields.
+func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, fields []ownership.FieldConflict) string {
+	var parts, edits []string
+	var conflicts []ownership.Conflict
+	paths := map[string][]string{} // by their edit
 	valueAt := liveValues(result)
-	for i, field := range firstOf(ownership.GroupByField(result.Conflicts), maxConflicts) { // the status does not list further fields
-		way := remedies(sources, result, valueAt, field)
-		isNewWay := !slices.Contains(ways, way)
-		if isNewWay {
-			ways = append(ways, way)
+	for _, field := range firstOf(fields, maxConflicts) { // the status does not list further fields
+		conflicts = append(conflicts, field.Conflicts...)
+		edit := specEdits(sources, result, valueAt, field)
+		if edit != "" && paths[edit] == nil {
+			edits = append(edits, edit)
 		}
-		// Each remedy names at least one field.
-		if isNewWay || i < maxNamedConflicts {
-			fields[way] = append(fields[way], displayPath(field.Field))
-		}
+		paths[edit] = append(paths[edit], displayPath(field.Field))
 	}
-	if len(ways) == 1 {
-		return fmt.Sprintf("For each field, %s", ways[0])
+
+	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return c.Owner() == managedfields.ScaledToZero }) {
+		parts = append(parts, startAfterZero)
 	}
-	parts := make([]string, 0, len(ways))
-	for _, way := range ways {
-		parts = append(parts, fmt.Sprintf("For %s, %s", strings.Join(fields[way], " and "), way))
+	for _, edit := range edits {
+		parts = append(parts, fmt.Sprintf("For %s, you can %s", strings.Join(firstOf(paths[edit], maxNamedConflicts), " and "), edit))
 	}
-	return strings.Join(parts, ". ")
+	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }) {
+		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)
+	}
+	take := "To apply the spec's value, " + takeField
+	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) && !c.IsFirm() }) {
+		take += " if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
+	} else if slices.ContainsFunc(conflicts, isWithAutoscaler) {
+		take += " if no HorizontalPodAutoscaler sets it any more"
+	}
+	return sentences(append(parts, take)...)
 }

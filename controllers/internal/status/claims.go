@@ -19,11 +19,12 @@ import (
 // sharedWarning is the beginning of the warning about shared fields. That warning is always the last part of a message.
 const sharedWarning = "The next change of these shared fields of"
 
-// ForEvent returns a condition's message without the warning about shared fields. The plugin's keep command shares a
+// ForEvent returns a condition's message in at most limit bytes, without the warning about shared fields. The plugin's keep command shares a
 // field only briefly, so the warning would soon be outdated in an Event.
-func ForEvent(message string) string {
-	message, _, _ = strings.Cut(message, ". "+sharedWarning)
-	return message
+func ForEvent(app *v1alpha1.Application, message string, limit int) string {
+	s := splitCommand(app, message)
+	s.message, _, _ = strings.Cut(s.message, ". "+sharedWarning)
+	return s.render(limit)
 }
 
 // hotfixWarning warns about the fields that are shared with one-time managers. Those never release a field, so its next
@@ -129,14 +130,17 @@ func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 			continue
 		}
 		remedy := takeField
+		aboutGit := ""
 		if areOneTime(owners) {
 			remedy = "give the Deployment that image"
 			if app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb {
 				remedy += ", and " + setAbsorb
+				aboutGit = gitWarning(app)
 			}
 			remedy += "; or " + takeField
 		}
-		return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To roll out spec.image, %s", ownedBy(owners), remedy)
+		return sentences("Its pods do not run spec.image: the image is yielded, because it "+ownedBy(owners),
+			aboutGit, "To roll out spec.image, "+remedy)
 	}
 	return ""
 }

@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
 const (
@@ -26,6 +25,8 @@ type state struct {
 	status  metav1.ConditionStatus
 	reason  string
 	message string
+	// command resolves a blocking conflict. It is empty without one.
+	command string
 	// hint has the warnings about the spec, such as a port name that no container has.
 	hint string
 	// stalled is set if progress requires an action of a user or another manager.
@@ -55,7 +56,7 @@ func conditionOf(app *v1alpha1.Application, conditionType string, s state, now t
 		ObservedGeneration: app.Generation,
 		LastTransitionTime: transition,
 		Reason:             s.reason,
-		Message:            printable.Line(s.message, maxMessage),
+		Message:            s.render(maxMessage),
 	}
 }
 

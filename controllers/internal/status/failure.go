@@ -69,5 +69,5 @@ func consequenceOf(app *v1alpha1.Application, failed *outcome.Result) string {
 func finalizerMessage(app *v1alpha1.Application, conflicts []ownership.Conflict) string {
 	return fmt.Sprintf("The finalizer that deletionPolicy %s needs cannot be added to Application %s, so its children are not updated: %s. "+
 		"Remove the field finalizers from that manager's manifest, or set deletionPolicy to %s",
-		v1alpha1.DeletionOrphan, app.Name, listConflicts(conflicts), v1alpha1.DeletionDelete)
+		v1alpha1.DeletionOrphan, app.Name, listConflicts(nil, conflicts), v1alpha1.DeletionDelete)
 }

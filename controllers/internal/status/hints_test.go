@@ -154,7 +154,7 @@ func TestHintsPointOutLikelyMistakesInSpec(t *testing.T) {
 			if diff := cmp.Diff(c.want, Hints(app, planned...)); diff != "" {
 				t.Errorf("hints after the apply (-want +got):\n%s", diff)
 			}
-			status := Derive(app, "", fixture.Start, planned[0], planned[1])
+			status := Derive(app, "", "", fixture.Start, planned[0], planned[1])
 			for _, message := range []string{fixture.Condition(t, status, "Synced").Message, status.Message} {
 				if !strings.Contains(message, strings.Join(c.want, ". ")) {
 					t.Errorf("the status says %q", message)

@@ -1,8 +1,6 @@
 package status
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,9 +19,6 @@ import (
 // spec alone would only postpone the conflict.
 const setAbsorb = "set spec.hotfixPolicy to Absorb"
 
-// shortMessage is the length that the message about one conflicting field should not exceed.
-const shortMessage = 320
-
 // areOneTime reports whether interactive clients have caused all of the conflicts.
 func areOneTime(conflicts []ownership.Conflict) bool {
 	return !slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return !c.Owner().IsOneTime() })
@@ -40,108 +35,61 @@ func isSyncedFromGit(app *v1alpha1.Application) bool {
 		app.Labels[record.FluxHelmReleaseLabel] != ""
 }
 
-// commitToGit returns the advice for an Application that is synced from Git.
-func commitToGit(change string) string {
-	return "Commit " + change + " to Git, and do not edit the Application"
+// gitWarning returns the sentence that precedes any advice to edit the spec, or "" if the Application is not synced from Git.
+func gitWarning(app *v1alpha1.Application) string {
+	if !isSyncedFromGit(app) {
+		return ""
+	}
+	return "Change the spec only in Git, because a sync would undo an edit of the Application in the cluster"
 }
 
-// hotfixMessage describes conflicts that interactive clients have caused: their effect, the edit that ends them, and the
-// plugin's command.
-func hotfixMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
-	conflicts := slices.Clone(result.Conflicts)
-	var steps, portEdits []string
-	needsEqualValues := false
-	for i, conflict := range firstOf(conflicts, maxConflicts) {
-		switch way := wayToKeepPort(sources, result, conflict); {
-		case way != "":
-			// The number of the port is the cause, and not its name.
-			conflicts[i].Field, conflicts[i].Against = strings.TrimSuffix(conflict.Field, ".name"), ""
-			portEdits = append(portEdits, way)
-		case conflict.IsRepeated():
-			steps = append(steps, removeDuplicates)
-		case needsRemovedField(result.Intent, conflict):
-			part := partToRemove(result.Intent, conflict)
-			if managedfields.IsWithin(conflict.AgainstPath, part) {
-				conflicts[i].Against = "" // the step names the removed part
-			}
-			steps = append(steps, "remove all of "+displayPath(part.String())+" from the "+result.Kind+" too")
-		case conflict.Against != "": // two different fields exclude each other
-			steps = append(steps, "change one of the two fields")
-		case targetsOwnNumber(app, sources, result, conflict):
-			steps = append(steps, setTargetsByNumber+inApplication(app))
-		case isTargetPort(conflict):
-			steps = append(steps, "give spec.service and the Service the same targetPort")
-		default:
-			needsEqualValues = true
+// hotfixAdvice returns the edits that end the conflicts of interactive clients. Copying a live value is only ever a choice,
+// because the spec may have either the bad release or its correction.
+func hotfixAdvice(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
+	place := "Application " + app.Name
+	if isSyncedFromGit(app) {
+		place = "the spec in Git"
+	}
+	var steps []string
+	for _, conflict := range firstOf(result.Conflicts, maxConflicts) {
+		if step := hotfixStep(app, sources, result, conflict, place); !slices.Contains(steps, step) {
+			steps = append(steps, step)
 		}
 	}
-	steps, portEdits = firstOf(slices.Compact(steps), maxNamedConflicts), firstOf(slices.Compact(portEdits), maxNamedConflicts)
-	list := listConflictsWith(result.Intent, conflicts)
-	var details string
-	if len(steps) == 0 && len(portEdits) == 0 && !advisesOnlyPolicy(app, result) {
-		details = keepOrReplace(app, result, list)
-	} else {
-		edit := hotfixEdit(app, result, steps, portEdits, needsEqualValues)
-		details = list + ". " + strings.ToUpper(edit[:1]) + edit[1:] + orRun + resolveCommand(app)
-	}
+	edits := sentences(firstOf(steps, maxListedFields)...)
 
-	message := conflictEffect(result) + ": " + details
-	namesOneField := len(conflicts) == 1 && conflicts[0].Against == ""
-	if !namesOneField || len(message) <= shortMessage {
-		return message
+	switch {
+	case app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb:
+		return edits
+	case len(steps) > 1:
+		edits += ". Along with these edits, " + setAbsorb
+	default:
+		edits += ", and " + setAbsorb
 	}
-	details = strings.Replace(details, `" (Update)`, `"`, 1) // every one-time manager has this operation
-	return fmt.Sprintf("%s's value stays; %s: %s", result.Describe(), blockedChanges(result), details)
+	if isPolicyEnough(app, result) {
+		return sentences(edits, "If you set only that policy, the spec's values replace the live ones")
+	}
+	return edits
 }
 
-// operationOfOwner is Update for every one-time manager, and status.conflicts has it too.
-var operationOfOwner = regexp.MustCompile(`" \(Update[a-z, ]*\)`)
-
-// keepOrReplace adds both choices to the list of a hotfix's conflicts. The operator cannot know whether the spec has the bad
-// release or its correction, which a copy of the live value would discard.
-func keepOrReplace(app *v1alpha1.Application, result *outcome.Result, list string) string {
-	_, pronoun := liveValueWords(result)
-	policy := " with hotfixPolicy: Absorb"
-	if app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
-		policy = ""
+// hotfixStep returns the sentence for one conflict. The place is where the user edits the spec.
+func hotfixStep(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, conflict ownership.Conflict, place string) string {
+	switch setPort := wayToKeepPort(sources, result, conflict); {
+	case setPort != "":
+		return "To keep the live port, edit " + place + ": " + setPort
+	case conflict.IsRepeated():
+		return "In the " + result.Kind + ", " + removeDuplicates
+	case needsRemovedField(result.Intent, conflict):
+		return "To allow the removal, delete all of " + displayPath(partToRemove(result.Intent, conflict).String()) + " from the " + result.Kind
+	case conflict.Against != "":
+		return "Change one of the two fields that exclude each other"
+	case targetsOwnNumber(app, sources, result, conflict):
+		return "To keep the live targetPort, edit " + place + ": " + setTargetsByNumber
+	case isTargetPort(conflict):
+		return "To keep the live targetPort, edit " + place + ": copy the value to spec.service"
+	default:
+		return "To keep a live value, copy it to " + place
 	}
-	place := "Application " + app.Name + policy
-	if isSyncedFromGit(app) {
-		place = "Git" + policy + ", not the Application"
-	}
-
-	// These forms of the advice need the room.
-	if policy == "" || len(result.Conflicts) > 1 {
-		list = operationOfOwner.ReplaceAllLiteralString(list, `"`)
-	}
-	return fmt.Sprintf("%s. To keep %[2]s, copy %[2]s to %[3]s; to replace %[2]s, run %[4]s", list, pronoun, place, resolveCommand(app))
-}
-
-func liveValueWords(result *outcome.Result) (noun, pronoun string) {
-	if len(ownership.GroupByField(result.Conflicts)) > 1 {
-		return "the live values", "them"
-	}
-	return "the live value", "it"
-}
-
-// advisesOnlyPolicy reports whether the advice is to add hotfixPolicy Absorb to the Application, and nothing else.
-func advisesOnlyPolicy(app *v1alpha1.Application, result *outcome.Result) bool {
-	return app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb && !isSyncedFromGit(app) && isPolicyEnough(app, result)
-}
-
-// conflictEffect begins the message on a conflict. The message is also an Event on the child, where the author of a hotfix reads it.
-func conflictEffect(result *outcome.Result) string {
-	if len(ownership.GroupByField(result.Conflicts)) > 1 {
-		return fmt.Sprintf("The live values of %s stay, but %s", result.Describe(), blockedChanges(result))
-	}
-	return fmt.Sprintf("The live value of %s stays, but %s", result.Describe(), blockedChanges(result))
-}
-
-func blockedChanges(result *outcome.Result) string {
-	if result.Kind == desired.DeploymentKind.Kind {
-		return "releases are blocked"
-	}
-	return "its changes are blocked"
 }
 
 // needsRemovedField reports whether a conflicting field is invalid without a field that has left the spec.
@@ -165,37 +113,6 @@ func partToRemove(intent *ownership.Intent, conflict ownership.Conflict) fieldpa
 	return part
 }
 
-// hotfixEdit returns the edit that ends the conflicts of a hotfix. The steps are those for fields that cannot simply be copied,
-// and portEdits give ports of the spec their live numbers.
-func hotfixEdit(app *v1alpha1.Application, result *outcome.Result, steps, portEdits []string, needsEqualValues bool) string {
-	editApplication := "edit Application " + app.Name + ": "
-	value, pronoun := liveValueWords(result)
-	if advisesOnlyPolicy(app, result) {
-		return editApplication + setAbsorb + ", which replaces " + value + " unless you copy " + pronoun + " first"
-	}
-
-	edits := slices.Clone(portEdits)
-	if needsEqualValues {
-		edits = append(edits, "copy "+value)
-	}
-	if app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb {
-		edits = append(edits, setAbsorb)
-	}
-	if isSyncedFromGit(app) {
-		return sentences(strings.Join(slices.Concat(steps, edits), ", and "), commitToGit("the spec"))
-	}
-	if len(steps) == 0 {
-		return editApplication + strings.Join(edits, ", and ")
-	}
-	edit := strings.Join(slices.Concat(steps, edits), ", and ")
-	if len(edits) > 0 && !strings.Contains(edit, inApplication(app)) {
-		edit += inApplication(app)
-	}
-	return edit
-}
-
-func inApplication(app *v1alpha1.Application) string { return " in Application " + app.Name }
-
 // isPolicyEnough reports whether hotfixPolicy Absorb alone ends every conflict, because kubectl shares the fields with the operator.
 func isPolicyEnough(app *v1alpha1.Application, result *outcome.Result) bool {
 	owned := record.Of(result.Live).Fields(record.Operator)
@@ -213,4 +130,16 @@ func wayToKeepPort(sources *desired.Sources, result *outcome.Result, conflict ow
 		return ""
 	}
 	return wayToSetPort(source, result.Kind, conflict)
+}
+
+// withWholePorts returns the conflicts of a child, in which a renumbered port stands for its name: the number is the cause.
+func withWholePorts(sources *desired.Sources, result *outcome.Result) []ownership.Conflict {
+	conflicts := slices.Clone(result.Conflicts)
+	for i, conflict := range firstOf(conflicts, maxConflicts) {
+		if wayToKeepPort(sources, result, conflict) != "" {
+			conflicts[i].Field = strings.TrimSuffix(conflict.Field, ".name")
+			conflicts[i].Against = ""
+		}
+	}
+	return conflicts
 }

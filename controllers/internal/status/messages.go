@@ -9,6 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -21,21 +22,62 @@ const (
 	maxListedFields = 8
 )
 
-// conflictMessage names the conflicts, their effect and the remedies.
-func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
-	if len(result.Conflicts) > 0 && areOneTime(result.Conflicts) {
-		return hotfixMessage(app, sources, result)
+// conflictMessage describes the conflicts that block a child: their effect, the fields with their managers, the warning about Git,
+// and the remedy. The warning precedes the remedy, so that no truncated Event advises an edit without it.
+// The pods' cause and the command follow once for all children, in withPodFailure and render.
+func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, aboutGit string) string {
+	effect := conflictEffect(result)
+	if areOneTime(result.Conflicts) {
+		fields := listConflicts(result.Intent, withWholePorts(sources, result))
+		return sentences(effect+": "+fields, aboutGit, hotfixAdvice(app, sources, result))
 	}
-	effect := conflictEffect(result) + " by a conflict with the spec of Application " + app.Name
-	parts := []string{effect + ": " + listConflictsWith(result.Intent, result.Conflicts), advice(sources, result)}
-	isOwnNumber := func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }
-	if slices.ContainsFunc(firstOf(result.Conflicts, maxConflicts), isOwnNumber) {
-		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)
+	effect += " by a conflict with the spec of Application " + app.Name
+	fields := listConflicts(result.Intent, result.Conflicts)
+	return sentences(effect+": "+fields, aboutGit, advice(app, sources, result, ownership.GroupByField(result.Conflicts)))
+}
+
+// withPodFailure adds the cause of unavailable pods to a message. A blocked update comes first, since it may be the fix.
+func withPodFailure(message, cause string, sync state) string {
+	if sync.isTrue() {
+		return sentences(podhealth.PhrasePodsUnavailable+cause, message)
 	}
-	if isSyncedFromGit(app) {
-		parts = append(parts, commitToGit("any change of the spec"))
+	return sentences(message, podhealth.PhrasePodsUnavailable+cause)
+}
+
+const beforeCommand = ". To choose for each field whether to keep or replace its live value, run "
+
+// render returns a message of at most limit bytes. The command is never truncated, and is last, so that no full stop is copied with it.
+func (s state) render(limit int) string {
+	if s.command == "" {
+		return printable.Line(s.message, limit)
 	}
-	return sentences(parts...) + toResolveRun + resolveCommand(app)
+	end := beforeCommand + s.command
+	return printable.Line(s.message, limit-len(end)) + end
+}
+
+// splitCommand is the inverse of render, for the callers that have only a condition.
+func splitCommand(app *v1alpha1.Application, message string) state {
+	command := resolveCommand(app)
+	if text, found := strings.CutSuffix(message, beforeCommand+command); found {
+		return state{message: text, command: command}
+	}
+	return state{message: message}
+}
+
+func resolveCommand(app *v1alpha1.Application) string {
+	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
+}
+
+// conflictEffect begins the message on a conflict. The message is also an Event on the child, where the author of a hotfix reads it.
+func conflictEffect(result *outcome.Result) string {
+	blocked := "its changes"
+	if result.Kind == desired.DeploymentKind.Kind {
+		blocked = "releases"
+	}
+	if len(ownership.GroupByField(result.Conflicts)) > 1 {
+		return fmt.Sprintf("The live values of %s stay, but %s are blocked", result.Describe(), blocked)
+	}
+	return fmt.Sprintf("The live value of %s stays, but %s are blocked", result.Describe(), blocked)
 }
 
 // maxShown bounds the length of a field's path in a message, in bytes.
@@ -56,14 +98,14 @@ func mutatedMessage(result *outcome.Result) string {
 }
 
 // yieldMessage names the yielded fields, with a remedy for those that no manager will release.
-func yieldMessage(sources *desired.Sources, result *outcome.Result) string {
+func yieldMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
 	parts := []string{fmt.Sprintf("%s matches the spec except for fields that conflictPolicy Yield leaves to their managers: %s",
-		result.Describe(), listConflictsWith(result.Intent, result.Conflicts))}
+		result.Describe(), listConflicts(result.Intent, result.Conflicts))}
 	abandoned := abandoned(result)
-	valueAt, each := liveValues(result), "Each field"
-	for _, field := range firstOf(abandoned, maxNamedConflicts) {
+	each := "Each field"
+	if len(abandoned) > 0 {
 		each = "Each field with a known owner"
-		parts = append(parts, fmt.Sprintf("For %s, %s", displayPath(field.Field), remedies(sources, result, valueAt, field)))
+		parts = append(parts, gitWarning(app), advice(app, sources, result, abandoned))
 	}
 	if len(abandoned) < len(ownership.GroupByField(result.Conflicts)) {
 		parts = append(parts, each+" is applied again as soon as its manager releases it or sets the desired value")
@@ -91,14 +133,11 @@ func ownershipLost(result *outcome.Result) bool {
 func ownershipLostMessage(result *outcome.Result) string {
 	return fmt.Sprintf("A client cleared metadata.managedFields of %s, so the owners of these fields are unknown and they were not updated: %s. "+
 		"For each field, "+takeField+", or write the desired value to the live object yourself, for instance with kubectl edit",
-		result.Describe(), listConflictsWith(result.Intent, result.Conflicts))
+		result.Describe(), listConflicts(result.Intent, result.Conflicts))
 }
 
-// listConflicts formats conflicting fields, each with all its managers, in a stable order.
-func listConflicts(conflicts []ownership.Conflict) string { return listConflictsWith(nil, conflicts) }
-
-// listConflictsWith is like listConflicts, but distinguishes the fields of a child's intent from those that have left it.
-func listConflictsWith(intent *ownership.Intent, conflicts []ownership.Conflict) string {
+// listConflicts formats conflicting fields with their managers, in a stable order. The intent, if any, shows which have left the spec.
+func listConflicts(intent *ownership.Intent, conflicts []ownership.Conflict) string {
 	fields := ownership.GroupByField(conflicts)
 	parts := make([]string, 0, len(fields))
 	for i, field := range fields {

@@ -18,7 +18,6 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -68,11 +67,11 @@ func TestConflictListNamesFieldsAndManagersInStableOrder(t *testing.T) {
 			`.spec.template.spec.containers[name="app"].env[name="A.B"].value is owned by "x" (Apply)`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, listConflicts(c.conflicts)); diff != "" {
+			if diff := cmp.Diff(c.want, listConflicts(nil, c.conflicts)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			slices.Reverse(c.conflicts)
-			if diff := cmp.Diff(c.want, listConflicts(c.conflicts)); diff != "" {
+			if diff := cmp.Diff(c.want, listConflicts(nil, c.conflicts)); diff != "" {
 				t.Errorf("in the opposite order (-want +got):\n%s", diff)
 			}
 		})
@@ -90,7 +89,7 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 		}
 		return list
 	}
-	three, four, twelve := listConflicts(conflicts(3)), listConflicts(conflicts(4)), listConflicts(conflicts(12))
+	three, four, twelve := listConflicts(nil, conflicts(3)), listConflicts(nil, conflicts(4)), listConflicts(nil, conflicts(12))
 	if n := strings.Count(three, "is owned by"); n != 3 || strings.Contains(three, "more") {
 		t.Errorf("three fields: %s", three)
 	}
@@ -99,100 +98,6 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 	}
 	if !strings.HasSuffix(twelve, "; and 9 more, see status.conflicts") {
 		t.Errorf("twelve fields: %s", twelve)
-	}
-}
-
-func TestHotfixMessageIsShortAndNamesOnlyTheMissingSteps(t *testing.T) {
-	const (
-		toSpec     = "To keep it, copy it to Application web"
-		toGit      = "To keep it, copy it to Git"
-		withPolicy = " with hotfixPolicy: Absorb"
-		orReplace  = "; to replace it,"
-		plugin     = " run kubectl application resolve web --namespace=shop"
-	)
-	variable := ownership.Conflict{
-		Field: `.spec.template.spec.containers[name="app"].env[name="LOG_LEVEL"].value`, Manager: "kubectl-edit", Operation: byUpdate,
-	}
-	for _, c := range []struct {
-		name     string
-		policy   v1alpha1.HotfixPolicy
-		conflict ownership.Conflict
-		isShared bool
-		// label and annotation are keys that the Application has.
-		label, annotation string
-		want              string
-	}{
-		{name: "a count", conflict: replicasConflict, want: toSpec + withPolicy + orReplace},
-		{name: "a variable", conflict: variable, want: toSpec + withPolicy + orReplace},
-		{name: "under Absorb", policy: v1alpha1.HotfixAbsorb, conflict: replicasConflict, want: toSpec + orReplace},
-		{
-			name: "a shared field", conflict: replicasConflict, isShared: true,
-			want: "Edit Application web: set spec.hotfixPolicy to Absorb, which replaces the live value unless you copy it first; or",
-		},
-		{
-			name: "a field that k9s shares", conflict: ownership.Conflict{Field: ".spec.replicas", Manager: "k9s", Operation: byUpdate},
-			isShared: true, want: toSpec + withPolicy + orReplace,
-		},
-		{
-			name: "Argo CD", annotation: "argocd.argoproj.io/tracking-id", policy: v1alpha1.HotfixAbsorb, conflict: variable,
-			want: toGit + ", not the Application" + orReplace,
-		},
-		{
-			name: "a Kustomization of Flux", label: "kustomize.toolkit.fluxcd.io/name", conflict: variable,
-			want: toGit + withPolicy + ", not the Application" + orReplace,
-		},
-		{
-			name: "a HelmRelease of Flux, which has reset the spec", label: "helm.toolkit.fluxcd.io/name", conflict: replicasConflict,
-			isShared: true, want: toGit + withPolicy + ", not the Application" + orReplace,
-		},
-		{name: "Helm alone", annotation: "meta.helm.sh/release-name", policy: v1alpha1.HotfixAbsorb, conflict: variable, want: toSpec + orReplace},
-	} {
-		app := fixture.App()
-		app.Spec.HotfixPolicy = c.policy
-		app.Labels = map[string]string{c.label: "shop"}
-		app.Annotations = map[string]string{c.annotation: "shop"}
-		child := resultWithConflicts(t, app, "Deployment", c.conflict)
-		child.Live = fixture.Deployment()
-		if c.isShared {
-			child.Live.SetManagedFields([]metav1.ManagedFieldsEntry{{
-				Manager: v1alpha1.FieldManager, Operation: byApply, APIVersion: "apps/v1",
-				FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
-			}})
-		}
-		got := conflictMessage(app, desired.SourcesOf(app), child)
-		start := "The live value of Deployment web stays, but releases are blocked: " + c.conflict.Field + " is owned by "
-		if !strings.HasPrefix(got, start) || !strings.HasSuffix(got, ". "+c.want+plugin) || len(got) > 320 {
-			t.Errorf("%s: got %d characters: %s", c.name, len(got), got)
-		}
-		app.Name, app.Namespace = "checkout-api", "production"
-		child.Name = app.Name
-		if got := conflictMessage(app, desired.SourcesOf(app), child); len(got) > 320 || !strings.Contains(got, "Deployment checkout-api") {
-			t.Errorf("%s, with longer names: got %d characters: %s", c.name, len(got), got)
-		}
-	}
-}
-
-func TestHotfixMessageNamesTheStepThatFitsTheConflicts(t *testing.T) {
-	const main = `.spec.template.spec.containers[name="app"]`
-	edited := func(field, against string) ownership.Conflict {
-		return ownership.Conflict{Field: main + field, Against: against, Manager: "kubectl-edit", Operation: byUpdate}
-	}
-	app := fixture.App()
-	app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
-	for want, conflicts := range map[string][]ownership.Conflict{
-		"The live values of Deployment web stay": {edited(".image", ""), edited(`.env[name="A"].value`, "")},
-		"to replace them, run":                   {edited(".image", ""), edited(`.env[name="A"].value`, "")},
-		"Change one of the two fields":           {edited(`.env[name="A"].valueFrom`, main+`.env[name="A"].value`)},
-		"Edit Application web: set spec.port to the number of the live port, and set": {
-			edited(`.ports[containerPort=9090,protocol="TCP"].name`, main+`.ports[containerPort=8080,protocol="TCP"]`),
-		},
-		"Remove all of " + main + ".livenessProbe from the Deployment too": {
-			edited(".livenessProbe.periodSeconds", main+".livenessProbe.httpGet"),
-		},
-	} {
-		if got := conflictMessage(app, desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment", conflicts...)); !strings.Contains(got, want) {
-			t.Errorf("the message lacks %q: %s", want, got)
-		}
 	}
 }
 
@@ -210,7 +115,7 @@ func TestMessageAdvisesAbsorbOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 		c.other.Field = desired.ImagePath(app).String()
 		child := resultWithConflicts(t, app, "Deployment", replicasConflict, c.other)
 		child.Live = fixture.Deployment()
-		if got := conflictMessage(app, desired.SourcesOf(app), child); strings.Count(got, "Absorb") != c.want {
+		if got := conflictMessage(app, desired.SourcesOf(app), child, ""); strings.Count(got, "Absorb") != c.want {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
@@ -237,21 +142,22 @@ func conflictingObjects(t *testing.T) map[string]ownership.Object {
 	return map[string]ownership.Object{"Deployment": deployment, "Service": service}
 }
 
+func editsForFirstField(app *v1alpha1.Application, child *outcome.Result) string {
+	return specEdits(desired.SourcesOf(app), child, liveValues(child), ownership.GroupByField(child.Conflicts)[0])
+}
+
 func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 	const (
-		container   = `.spec.template.spec.containers[name="app"].`
-		set         = "set the spec to the live value (kubectl application keep)"
-		remove      = ", or remove it from the spec"
-		keepEntry   = " but keep its list entry"
-		takeOrYield = "take the field (kubectl application take) if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
-		apply       = ", or " + takeOrYield
-		both        = set + remove + apply
-		onlySet     = set + apply
+		container = `.spec.template.spec.containers[name="app"].`
+		set       = "set the spec to the live value"
+		remove    = ", or remove the field from the spec"
+		keepEntry = " but keep its list entry"
+		both      = set + remove
 	)
 	inPartial := func(field string) string {
-		return "set it in " + field + " to the live value (kubectl application keep), or remove it from " + field
+		return "set the field in " + field + " to the live value, or remove the field from " + field
 	}
-	const inDefault = "set it in spec.service to the live value (kubectl application keep)"
+	const inDefault = "set the field in spec.service to the live value"
 	fields := func(fields ...string) (conflicts []ownership.Conflict) {
 		for _, field := range fields {
 			field, isRefused := strings.CutPrefix(field, "refused: ")
@@ -265,71 +171,62 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 		fields []string
 		want   string
 	}{
-		{"a field of the spec", []string{".spec.replicas"}, "For each field, " + both},
-		{"several fields of the spec", []string{".spec.replicas", container + "args"}, "For each field, " + both},
-		{"the value of a variable", []string{container + `env[name="A"].value`}, "For each field, " + set + remove + keepEntry + apply},
+		{"a field of the spec", []string{".spec.replicas"}, both},
+		{"the value of a variable", []string{container + `env[name="A"].value`}, set + remove + keepEntry},
 		{
 			"a variable that occurs twice in the live list", []string{container + `env[name="A"]`},
-			"For each field, remove the duplicates from the live list, keeping the entry that matches the spec" + remove + apply,
+			"remove the duplicates from the live list, keeping the entry that matches the spec" + remove,
 		},
 		{
 			"a variable of spec.deployment that occurs twice in the live list", []string{container + `env[name="B"]`},
-			"For each field, remove the duplicates from the live list, keeping the entry that matches the spec, or remove it from spec.deployment" + apply,
+			"remove the duplicates from the live list, keeping the entry that matches the spec, or remove the field from spec.deployment",
 		},
-		{"a required field", []string{container + "image"}, "For each field, " + onlySet},
-		{"an optional field whose name begins with the name of a required field", []string{container + "imagePullPolicy"}, "For each field, " + both},
-		{"a label", []string{".metadata.labels.app"}, "For each field, " + takeOrYield},
-		{"the name of a port", []string{container + `ports[containerPort=8080,protocol="TCP"].name`}, "For each field, " + onlySet},
+		{"a required field", []string{container + "image"}, set},
+		{"an optional field whose name begins with the name of a required field", []string{container + "imagePullPolicy"}, both},
+		{"a label", []string{".metadata.labels.app"}, ""},
+		{"the name of a port", []string{container + `ports[containerPort=8080,protocol="TCP"].name`}, set},
 		{
 			"a container port that excludes the desired port",
 			[]string{container + `ports[containerPort=9090,protocol="TCP"].name against ` + container + `ports[containerPort=8080,protocol="TCP"]`},
-			"For each field, set spec.port to the number of the live port (kubectl application keep)" + apply,
+			"set spec.port to the number of the live port",
 		},
 		{
 			"a Service port that excludes the desired port", []string{`.spec.ports[port=9090,protocol="TCP"].name against .spec.ports[port=8080,protocol="TCP"]`},
-			"For each field, set spec.servicePort to the number of the live port (kubectl application keep)" + apply,
+			"set spec.servicePort to the number of the live port",
 		},
 		{
 			"a Service port that excludes an additional port", []string{`.spec.ports[port=54,protocol="UDP"].name against .spec.ports[port=53,protocol="UDP"]`},
-			"For each field, set spec.additionalPorts[0].servicePort to the number of the live port (kubectl application keep)" + apply,
+			"set spec.additionalPorts[0].servicePort to the number of the live port",
 		},
 		{
 			"a port with another protocol than the desired port",
 			[]string{`.spec.ports[port=8080,protocol="UDP"].name against .spec.ports[port=8080,protocol="TCP"]`},
-			"For each field, " + takeOrYield,
+			"",
 		},
 		{
 			"a valueFrom that excludes the desired value", []string{container + `env[name="A"].valueFrom.fieldRef against ` + container + `env[name="A"].value`},
-			"For each field, " + set + remove + keepEntry + apply,
+			set + remove + keepEntry,
 		},
 		{
 			"a live limit below the desired request",
 			[]string{"refused: " + container + "resources.limits.memory against " + container + "resources.requests.memory"},
-			"For each field, remove it from the spec" + apply,
+			"remove the field from the spec",
 		},
 		{
 			"a field that makes a field of spec.deployment invalid", []string{"refused: .spec.minReadySeconds against .spec.strategy.type"},
-			"For each field, remove it from spec.deployment" + apply,
+			"remove the field from spec.deployment",
 		},
-		{"a field that has an owner but no live value", []string{container + "args", container + "command"}, "For " + container + "args, " + both + ". For " + container + "command, remove it from the spec" + apply},
-		{"a leftover of a probe that the spec has removed", []string{container + "readinessProbe.periodSeconds against " + container + "readinessProbe"}, "For each field, " + set + apply},
-		{"a container that is not in the spec", []string{`.spec.template.spec.containers[name="sidecar"].image`}, "For each field, " + takeOrYield},
-		{"a field that is not in the schema", []string{".spec.template.spec.nonsense"}, "For each field, " + takeOrYield},
-		{"the port of a probe", []string{container + "readinessProbe.httpGet.port"}, "For each field, " + onlySet},
-		{"a field of spec.deployment", []string{`.spec.template.spec.containers[name="proxy"].image`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
-		{"a field of spec.deployment in the main container", []string{container + `env[name="B"].value`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
-		{"a field of spec.service", []string{".spec.sessionAffinity"}, "For each field, " + inPartial("spec.service") + apply},
-		{"the generated selector of the Service", []string{".spec.selector"}, "For each field, " + inDefault + apply},
-		{"the generated targetPort", []string{`.spec.ports[port=8080,protocol="TCP"].targetPort`}, "For each field, " + inDefault + apply},
-		{"a leftover that excludes a field of spec.deployment", []string{".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"}, "For each field, " + inPartial("spec.deployment") + apply},
-		{
-			"a short field and a field of spec.deployment", []string{".spec.replicas", ".spec.strategy.type"},
-			"For .spec.replicas, " + both + ". For .spec.strategy.type, " + inPartial("spec.deployment") + apply,
-		},
-		{
-			"several fields with different remedies", []string{".metadata.labels.app", ".spec.replicas", container + "args", container + "image"},
-			"For .metadata.labels.app, " + takeOrYield + ". For .spec.replicas and " + container + "args, " + both + ". For " + container + "image, " + onlySet,
-		},
+		{"a field that has an owner but no live value", []string{container + "command"}, "remove the field from the spec"},
+		{"a leftover of a probe that the spec has removed", []string{container + "readinessProbe.periodSeconds against " + container + "readinessProbe"}, set},
+		{"a container that is not in the spec", []string{`.spec.template.spec.containers[name="sidecar"].image`}, ""},
+		{"a field that is not in the schema", []string{".spec.template.spec.nonsense"}, ""},
+		{"the port of a probe", []string{container + "readinessProbe.httpGet.port"}, set},
+		{"a field of spec.deployment", []string{`.spec.template.spec.containers[name="proxy"].image`}, inPartial("spec.deployment") + keepEntry},
+		{"a field of spec.deployment in the main container", []string{container + `env[name="B"].value`}, inPartial("spec.deployment") + keepEntry},
+		{"a field of spec.service", []string{".spec.sessionAffinity"}, inPartial("spec.service")},
+		{"the generated selector of the Service", []string{".spec.selector"}, inDefault},
+		{"the generated targetPort", []string{`.spec.ports[port=8080,protocol="TCP"].targetPort`}, inDefault},
+		{"a leftover that excludes a field of spec.deployment", []string{".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"}, inPartial("spec.deployment")},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			app, kind := fixture.PartialApp(), "Deployment"
@@ -339,7 +236,7 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 			}
 			child := resultWithConflicts(t, app, kind, fields(c.fields...)...)
 			child.Live = conflictingObjects(t)[kind]
-			if diff := cmp.Diff(c.want, advice(desired.SourcesOf(app), child)); diff != "" {
+			if diff := cmp.Diff(c.want, editsForFirstField(app, child)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -352,27 +249,8 @@ func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 	for live, settable := range map[corev1.ServiceType]bool{corev1.ServiceTypeNodePort: true, corev1.ServiceTypeExternalName: false} {
 		child := resultWithConflicts(t, app, "Service", ownership.Conflict{Field: ".spec.type", Manager: "m", Operation: byApply})
 		child.Live = &corev1.Service{Spec: corev1.ServiceSpec{Type: live}}
-		if got := advice(desired.SourcesOf(app), child); strings.Contains(got, "set the spec to the live value") != settable {
+		if got := editsForFirstField(app, child); strings.Contains(got, "set the spec to the live value") != settable {
 			t.Errorf("%s: %s", live, got)
-		}
-	}
-}
-
-// The advice does not suggest copying an autoscaler's count into the spec, because the autoscaler would soon change it.
-func TestAdviceDoesNotSuggestCopyingAutoscaledReplicaCount(t *testing.T) {
-	app := fixture.App()
-	app.Spec.Replicas = new(int32(3))
-	for manager, want := range map[string]string{
-		managedfields.Autoscaler.Name: "For each field, remove it from the spec or, if no HorizontalPodAutoscaler scales it any more, take the field (kubectl application take)",
-		// The placeholder for the unrecorded manager that scaled to zero.
-		managedfields.ScaledToZero.Name: "For each field, set the spec to the live value, or remove it from the spec, or scale the object to the count in the spec, " +
-			"or take the field (kubectl application take)",
-	} {
-		child := resultWithConflicts(t, app, "Deployment",
-			ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: byUpdate, Subresource: "scale"})
-		child.Live = &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Replicas: new(int32(0))}}
-		if got := advice(desired.SourcesOf(app), child); got != want {
-			t.Errorf("%q: got %q, want %q", manager, got, want)
 		}
 	}
 }
@@ -405,11 +283,11 @@ func TestStatusListsAndCountsFieldConflicts(t *testing.T) {
 		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
 		{Kind: "Service", Name: "web", Field: ".metadata.labels.app", Manager: "gitops", Operation: byApply},
 	}
-	status := Derive(fixture.App(), "", fixture.Start, deployment, service)
+	status := Derive(fixture.App(), "", "", fixture.Start, deployment, service)
 	if diff := cmp.Diff(want, status.Conflicts); diff != "" || status.ConflictCount != 2 {
 		t.Errorf("status.conflictCount %d, conflicts (-want +got):\n%s", status.ConflictCount, diff)
 	}
-	none := Derive(fixture.App(), "", fixture.Start, &outcome.Result{}, &outcome.Result{})
+	none := Derive(fixture.App(), "", "", fixture.Start, &outcome.Result{}, &outcome.Result{})
 	if none.Conflicts != nil || none.ConflictCount != 0 {
 		t.Errorf("no conflicts give %#v: an empty list would be stored", none.Conflicts)
 	}
@@ -433,7 +311,7 @@ func TestStatusStaysWithinSizeLimitWithManyConflicts(t *testing.T) {
 		exposed.Status.LoadBalancer.Ingress = append(exposed.Status.LoadBalancer.Ingress,
 			corev1.LoadBalancerIngress{Hostname: long, Ports: make([]corev1.PortStatus, 500)})
 	}
-	status := Derive(fixture.App(), "", fixture.Start, deployment, service)
+	status := Derive(fixture.App(), "", "", fixture.Start, deployment, service)
 	encoded, err := json.Marshal(&status)
 	if err != nil {
 		t.Fatal(err)

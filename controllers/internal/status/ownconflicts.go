@@ -3,17 +3,12 @@ package status
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/printable"
 )
-
-// ownConflictsWarning begins the sentence that is appended to a message if fields of the status itself conflict.
-const ownConflictsWarning = ". Other field managers own fields of this Application's status, which may be wrong: "
 
 // WithOwnConflicts returns a copy of a derived status that also reports the conflicts on the status itself.
 func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, conflicts []ownership.Conflict) *v1alpha1.ApplicationStatus {
@@ -32,7 +27,9 @@ func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationSt
 	if synced.Reason == v1alpha1.ReasonSynced {
 		synced.Reason = v1alpha1.ReasonStatusContested
 	}
-	synced.Message = printable.Line(strings.TrimSuffix(synced.Message, ".")+ownConflictsWarning+listConflicts(conflicts), maxMessage)
+	s := splitCommand(app, synced.Message)
+	s.message = sentences(s.message, "Other field managers own fields of this Application's status, which may be wrong: "+listConflicts(nil, conflicts))
+	synced.Message = s.render(maxMessage)
 	return status
 }
 

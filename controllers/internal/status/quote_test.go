@@ -96,12 +96,12 @@ func TestMessageOmitsRecoveredChild(t *testing.T) {
 	rejected := func(kind string) *outcome.Result {
 		return (&outcome.Result{Kind: kind, Name: "web"}).Fail(fixture.OverQuota())
 	}
-	app.Status = Derive(app, "", fixture.Start, rejected("Deployment"), rejected("Service"))
+	app.Status = Derive(app, "", "", fixture.Start, rejected("Deployment"), rejected("Service"))
 	if !strings.Contains(app.Status.Message, "Writing Service web") {
 		t.Fatal(app.Status.Message)
 	}
 	_, service := unchangedResults()
-	app.Status = Derive(app, "", fixture.Start, rejected("Deployment"), service)
+	app.Status = Derive(app, "", "", fixture.Start, rejected("Deployment"), service)
 	if strings.Contains(app.Status.Message, "Service web") || !strings.Contains(app.Status.Message, "Writing Deployment web") {
 		t.Error(app.Status.Message)
 	}

@@ -132,9 +132,9 @@ func TestNoAdviceToSetFieldThatLeftTheSpec(t *testing.T) {
 	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
 	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
 	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
-	got := remedies(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"), live,
+	got := specEdits(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"), live,
 		ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
-	if got != takeOrYield {
+	if got != "" {
 		t.Errorf("got %q", got)
 	}
 }

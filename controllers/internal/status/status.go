@@ -21,8 +21,8 @@ import (
 )
 
 // Derive returns the status of an Application from the results of its children. The argument throttling explains why
-// their write budget is exhausted, and is empty if it is not.
-func Derive(app *v1alpha1.Application, throttling string, now time.Time, children ...*outcome.Result) v1alpha1.ApplicationStatus {
+// their write budget is exhausted, and podFailure why pods are unavailable. Both can be empty.
+func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.Time, children ...*outcome.Result) v1alpha1.ApplicationStatus {
 	status := v1alpha1.ApplicationStatus{
 		ObservedGeneration: app.Generation,
 		Selector:           desired.FormatSelector(app.Selector()),
@@ -65,6 +65,10 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	if sync.isTrue() && !sync.stalled {
 		ready.message = sentences(ready.message, yieldedImage(app, children), optional.warnings)
 	}
+	if podFailure != "" && !ready.isTrue() { // it changes no status or reason, because pods may recover without any action
+		ready.message = withPodFailure(ready.message, podFailure, sync)
+		work.progress.message = ready.message // Stalled repeats it after the progress deadline
+	}
 	status.Phase = phase(sync, work)
 	if work.unknown && app.Status.Phase != "" {
 		status.Phase = app.Status.Phase
@@ -75,7 +79,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	if sync.isTrue() && !sync.stalled {
 		message = sentences(message, hotfixWarning(app, children))
 	}
-	status.Message = printable.Line(message, maxMessage)
+	status.Message = state{message: message, command: ready.command}.render(maxMessage)
 
 	// Stalled is present only while it is true, and Reachable only with a Service.
 	status.Conditions = []metav1.Condition{
@@ -136,7 +140,7 @@ func statusConflict(kind, name string, c ownership.Conflict) v1alpha1.FieldConfl
 // Under Yield, a field that no manager will release, such as replicas scaled to zero, counts as such a problem.
 func readyState(sync state, work rollout) state {
 	if !sync.isTrue() || sync.stalled {
-		return state{status: falseOf(sync.status), reason: sync.reason, message: sync.message}
+		return state{status: falseOf(sync.status), reason: sync.reason, message: sync.message, command: sync.command}
 	}
 	return work.progress
 }
@@ -145,7 +149,7 @@ func readyState(sync state, work rollout) state {
 func stalledState(sync state, work rollout) (state, bool) {
 	switch {
 	case sync.stalled:
-		return state{status: trueStatus, reason: sync.reason, message: sync.message}, true
+		return state{status: trueStatus, reason: sync.reason, message: sync.message, command: sync.command}, true
 	case work.failed:
 		return state{status: trueStatus, reason: work.progress.reason, message: work.progress.message}, true
 	default:
@@ -205,8 +209,13 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	// The most severe result decides the status and the reason.
 	severity := -1
 	var messages []string
+	aboutGit := gitWarning(app)
 	for _, result := range results {
-		s := stateOf(app, sources, result)
+		s := stateOf(app, sources, result, aboutGit)
+		if s.command != "" {
+			synced.command = s.command
+			aboutGit = "" // one warning covers all children
+		}
 		if !slices.Contains(messages, s.message) { // an invalid spec has the same message for all children
 			messages = append(messages, s.message)
 		}
@@ -227,7 +236,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		synced.message = sentences(inSyncMessage(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
-	synced.message = withCommandLast(sentences(synced.message, paused, synced.hint))
+	synced.message = sentences(synced.message, paused, synced.hint)
 
 	// A warning about later conflicts would bury the remedy for the current one.
 	if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Conflict }) {
@@ -255,11 +264,11 @@ var bySeverity = []string{
 }
 
 // stateOf returns the state of one child. It has no reason if the child simply matches the spec.
-func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) (s state) {
+func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, aboutGit string) (s state) {
 	s = state{status: falseStatus, message: result.Message}
 	conflicts := ""
 	if len(result.Conflicts) > 0 {
-		conflicts = "Current conflicts: " + listConflictsWith(result.Intent, result.Conflicts)
+		conflicts = "Current conflicts: " + listConflicts(result.Intent, result.Conflicts)
 	}
 	if ownershipLost(result) && result.Outcome != outcome.Paused && result.Outcome != outcome.Rejected {
 		return state{status: falseStatus, reason: v1alpha1.ReasonOwnershipLost, message: ownershipLostMessage(result), stalled: true}
@@ -272,9 +281,8 @@ func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcom
 		s.stalled = outcome.NeedsNewSpec(result.Err)
 		return s
 	case outcome.Conflict:
-		s.reason, s.stalled = v1alpha1.ReasonFieldConflict, true
-		s.message = conflictMessage(app, sources, result)
-		return s
+		message := conflictMessage(app, sources, result, aboutGit)
+		return state{status: falseStatus, reason: v1alpha1.ReasonFieldConflict, stalled: true, message: message, command: resolveCommand(app)}
 	case outcome.Throttled:
 		s.reason = v1alpha1.ReasonThrottled
 		return s
@@ -321,7 +329,7 @@ func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcom
 	}
 	if result.Yielded() {
 		s.reason = v1alpha1.ReasonFieldsYielded
-		yielded = yieldMessage(sources, result)
+		yielded = yieldMessage(app, sources, result)
 		s.stalled = len(abandoned(result)) > 0
 	}
 	s.message = sentences(mutated, yielded, bridged, unmanagedMessage(result), keptMessage(result))

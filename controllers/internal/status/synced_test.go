@@ -122,7 +122,7 @@ func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 		lost     = "write the desired value to the live object yourself"
 		takeBack = "Each field is applied again as soon as its manager releases it or sets the desired value"
 		others   = ". Each field with a known owner is applied again as soon as its manager releases it or sets the desired value"
-		ofCount  = ". For .spec.replicas, set the spec to the live value"
+		ofCount  = ". For .spec.replicas, you can set the spec to the live value"
 	)
 	for _, c := range []struct {
 		name        string
@@ -144,7 +144,7 @@ func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 			child := resultWithConflicts(t, app, "Deployment", c.conflicts...)
 			child.Outcome, child.Live = c.outcome, fixture.Deployment()
 			_, service := unchangedResults()
-			status := Derive(app, "", fixture.Start, child, service)
+			status := Derive(app, "", "", fixture.Start, child, service)
 			synced, ready := fixture.Condition(t, status, "Synced"), fixture.Condition(t, status, "Ready")
 			if synced.Reason != c.reason || !strings.Contains(synced.Message, c.says) || strings.Contains(synced.Message, c.lacks) {
 				t.Errorf("%s: %s", synced.Reason, synced.Message)
@@ -273,7 +273,7 @@ func TestPhaseIsKeptWhileDeploymentIsUnreadable(t *testing.T) {
 		app := fixture.App()
 		deployment, service := unchangedResults()
 		app.Status.Phase, deployment.Live, deployment.ReadFailed = v1alpha1.PhaseRunning, nil, unreadable
-		if got := Derive(app, "", fixture.Start, deployment, service).Phase; got != want {
+		if got := Derive(app, "", "", fixture.Start, deployment, service).Phase; got != want {
 			t.Errorf("unreadable: %t: %s, want %s", unreadable, got, want)
 		}
 	}

@@ -17,10 +17,7 @@ import (
 // recovered, so the condition does not flap.
 func withThrottling(throttling string, s state) state {
 	if throttling != "" {
-		s.status = falseStatus
-		s.reason = v1alpha1.ReasonThrottled
-		s.message = throttling
-		s.stalled = false
+		return state{status: falseStatus, reason: v1alpha1.ReasonThrottled, message: throttling, hint: s.hint}
 	}
 	return s
 }

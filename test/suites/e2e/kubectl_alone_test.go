@@ -290,9 +290,6 @@ func (u *kubectlUser) awaitConflicts(ctx context.Context, count int) []string {
 	app := u.application(ctx, u.app)
 	needsPolicy := app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb
 	Expect(strings.Contains(app.Status.Message, "Absorb")).To(Equal(needsPolicy), app.Status.Message)
-	if count == 1 && app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
-		Expect(len(app.Status.Message)).To(BeNumerically("<=", 320), app.Status.Message)
-	}
 	return strings.Split(u.run(ctx, u.listConflicts), "\n")
 }
 

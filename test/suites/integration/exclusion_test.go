@@ -85,7 +85,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byEditOfApp(`env: [{name: A, value: ours, valueFrom: null}]`),
 			conflict: onDeployment(appField(`env[name="A"].valueFrom.fieldRef`), "kubectl-edit", byUpdate),
 			against:  appField(`env[name="A"].value`),
-			advice:   "Change one of the two fields, and set spec.hotfixPolicy to Absorb",
+			advice:   "Change one of the two fields that exclude each other, and set spec.hotfixPolicy to Absorb",
 		}),
 		Entry("a Service port with a changed number", exclusion{
 			spec:     "port: 8080, expose: NodePort",
@@ -102,7 +102,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=8080,protocol="UDP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
-			advice:   "Change one of the two fields, and set spec.hotfixPolicy to Absorb",
+			advice:   "Change one of the two fields that exclude each other, and set spec.hotfixPolicy to Absorb",
 		}),
 	)
 
@@ -168,7 +168,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			By("switching to Abort and following the advice in the message")
 			write(ctx, "{image: registry.example/web:1, "+spec+"}")
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-				"Remove the duplicates from the live list")))
+				"remove the duplicates from the live list")))
 			if end != nil {
 				end(ctx)
 			} else {

@@ -122,12 +122,16 @@ var _ = Describe("conflictPolicy Yield", suite.Core, func() {
 		Eventually(ctx, application).Should(And(
 			haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded),
 			haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldsYielded,
-				ContainSubstring("scale the object to the count in the spec")),
+				ContainSubstring("scale the Application to 0")),
 			haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonFieldsYielded),
 		))
 
-		By("scaling to the count in the spec, as the message advises")
-		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
+		By("scaling the Application to 0 and back up, as the message advises")
+		kubectl(ctx, "scale", "appl/web", "--replicas=0")
+		Eventually(ctx, application).Should(haveNoConflicts())
+		eventuallySynced(ctx)
+		kubectl(ctx, "scale", "appl/web", "--replicas=3")
+		Eventually(ctx, deployment).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3))))
 		eventuallySynced(ctx)
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))

@@ -16,7 +16,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		awaitConflicts(ctx)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
-		Entry("is to commit if Argo CD has applied it", "argocd-controller", "copy it to Git, not the Application"),
+		Entry("is to commit if Argo CD has applied it", "argocd-controller", "copy it to the spec in Git"),
 		Entry("is to edit the spec if Helm has applied it", "helm", "copy it to Application web"),
 	)
 
@@ -25,7 +25,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		edit(ctx, "kubectl-patch", theDeployment(ctx), containerPatch(hotfix))
 		givenHandled(ctx, absorbing("image: a:2"))
 		Expect(theApplication(ctx).Status.Message).To(And(
-			ContainSubstring(`Remove all of .spec.template.spec.containers[name="app"].%s from the Deployment too`, part),
+			ContainSubstring(`delete all of .spec.template.spec.containers[name="app"].%s from the Deployment`, part),
 			Not(ContainSubstring("desired"))))
 		Expect(plugin(ctx, "conflicts", "web").stdout).To(And(ContainSubstring(part), Not(ContainSubstring("desired"))))
 
@@ -51,6 +51,34 @@ var _ = Describe("The advice on a hotfix", func() {
 	},
 		Entry("after kubectl set image", "kubectl-set"),
 		Entry("after an edit in an unknown dashboard", "console"),
+	)
+
+	DescribeTable("starts no pod of a release that was scaled to zero, if the user", withControllers, func(ctx SpecContext, commands ...string) {
+		releaseWorkingRevision(ctx, "{image: a:1, replicas: 2}")
+		releaseWorkingRevision(ctx, "{image: a:harmful, replicas: 2}")
+		mustKubectl(ctx, "scale", "deployment/web", "--replicas=0")
+		Eventually(ctx, podUIDs).Should(BeEmpty())
+		givenHandled(ctx, "{image: a:1, replicas: 2}")
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("scale the Application to 0, wait until it is Ready, and scale it up again"))
+
+		// The generation of a ReplicaSet rises whenever it is scaled, however briefly.
+		stoppedGeneration := func() string {
+			return kubectlInNamespace(ctx, "", "get", "replicasets",
+				`--output=jsonpath={.items[?(@.spec.template.spec.containers[0].image=="a:harmful")].metadata.generation}`)
+		}
+		before := stoppedGeneration()
+		Expect(before).NotTo(BeEmpty())
+		for _, command := range commands {
+			Expect(pasteWithInput(ctx, "kubectl "+command+" --namespace="+namespace, "t\ny\n").code).To(BeZero(), command)
+		}
+		Eventually(ctx, theContainer).Should(HaveField("Image", "a:1"))
+		Eventually(ctx, podUIDs).Should(HaveLen(2))
+		Expect(stoppedGeneration()).To(Equal(before))
+		expectNextRelease(ctx, "replicas: 2")
+	},
+		Entry("scales the Application",
+			"scale appl/web --replicas=0", "wait appl/web --for=condition=Ready --timeout=3m", "scale appl/web --replicas=2"),
+		Entry("takes the count", "application resolve web"),
 	)
 
 	It("ends in the command while the pods fail", withControllers, func(ctx SpecContext) {

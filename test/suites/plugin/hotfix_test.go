@@ -218,7 +218,7 @@ var _ = Describe("A controller that keeps rewriting a field", func() {
 			Expect(succeeds(ctx, "keep", "web", "--all", "--yes")).To(ContainSubstring(`"conflictPolicy":"Yield"`))
 			write(ctx, 1)
 			awaitConflicts(ctx)
-			Expect(syncedMessage(ctx)).NotTo(ContainSubstring("remove it from spec.service"))
+			Expect(syncedMessage(ctx)).NotTo(ContainSubstring("remove the field from spec.service"))
 			Expect(commandsIn(plugin(ctx, "conflicts", "web").stdout)).To(ContainElement(Satisfy(func(command string) bool {
 				return strings.Contains(command, "Yield") && paste(ctx, command).code == 0
 			})))

@@ -118,7 +118,7 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 	if err != nil {
 		return err
 	}
-	if err := expectContains(message, "To keep it, copy it to Application web with hotfixPolicy: Absorb"); err != nil {
+	if err := expectContains(message, "copy it to Application web, and set spec.hotfixPolicy to Absorb"); err != nil {
 		return err
 	}
 	if err := expectContains(conflicts, "spec.replicas belongs to kubectl (Update scale)"); err != nil {

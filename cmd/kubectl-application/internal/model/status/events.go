@@ -45,8 +45,11 @@ func (r *Report) EventsAfter(shown []string) []Event {
 	shown = slices.Clone(shown)
 	events := slices.Clone(r.Events)
 	for i, event := range r.Events {
-		// The operator leaves out or cuts off the end of a long message.
-		text := strings.TrimSuffix(event.Message, "…")
+		// The operator leaves out or cuts off the end of a long message. Only a conflict's command follows the cut.
+		text := event.Message
+		if cut := strings.LastIndex(text, "…"); cut >= 0 {
+			text = text[:cut]
+		}
 		isRepeated := slices.ContainsFunc(shown, func(earlier string) bool { return strings.Contains(earlier, text) })
 		if isRepeated && len(text) > repeatLength {
 			events[i].Message = printable.Bound(text, repeatLength) + " (as above)"

@@ -1,0 +1,218 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/applyconfigurations"
+	"k8s.io/client-go/kubernetes/scheme"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status"
+	"mycompany.io/application-operator/test/support/fixture"
+	"mycompany.io/application-operator/test/support/golden"
+)
+
+// These are conflicting fields. " against " precedes a field of the spec that the first one excludes.
+const (
+	inContainer   = `.spec.template.spec.containers[name="app"]`
+	countField    = ".spec.replicas"
+	imageField    = inContainer + ".image"
+	variableField = inContainer + `.env[name="LOG_LEVEL"].value`
+	probeField    = inContainer + ".livenessProbe.periodSeconds against " + inContainer + ".livenessProbe.httpGet"
+	sourceField   = inContainer + `.env[name="LOG_LEVEL"].valueFrom against ` + variableField
+	portField     = `.spec.ports[port=9090,protocol="TCP"].name against .spec.ports[port=8080,protocol="TCP"]`
+	typeField     = ".spec.type"
+)
+
+// These are the keys with which tools mark an Application.
+const (
+	byArgoCD   = "argocd.argoproj.io/tracking-id"
+	byFlux     = "kustomize.toolkit.fluxcd.io/name"
+	byFluxHelm = "helm.toolkit.fluxcd.io/name"
+	byHelm     = "meta.helm.sh/release-name"
+)
+
+// conflictCase is an Application whose children one manager has changed.
+type conflictCase struct {
+	name, manager, mark string
+	deployment, service []string
+	absorbs, yields     bool
+	// sharesCount is set if the operator owns the replica count too.
+	sharesCount bool
+	podsFail    bool
+	// contestsStatus is set if the manager also owns a field of the status.
+	contestsStatus bool
+}
+
+var conflictTypes = applyconfigurations.NewTypeConverter(scheme.Scheme)
+
+func (c conflictCase) application() *v1alpha1.Application {
+	app := fixture.App()
+	app.Labels = map[string]string{c.mark: "shop"}
+	app.Annotations = app.Labels
+	app.Spec.Replicas = new(int32(2))
+	app.Spec.Env = []v1alpha1.EnvVar{{Name: "LOG_LEVEL", Value: new("info")}}
+	if c.absorbs {
+		app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
+	}
+	if c.yields {
+		app.Spec.ConflictPolicy = v1alpha1.ConflictYield
+	}
+	return app
+}
+
+func (c conflictCase) conflicts(fields ...string) (conflicts []ownership.Conflict) {
+	for _, text := range fields {
+		field, against, _ := strings.Cut(text, " against ")
+		conflict := ownership.Conflict{
+			Field: field, Path: fixture.Path(field),
+			Against: against, AgainstPath: fixture.Path(against),
+			Manager: c.manager, Operation: metav1.ManagedFieldsOperationUpdate,
+		}
+		if field == countField {
+			conflict.Subresource = "scale"
+		}
+		conflicts = append(conflicts, conflict)
+	}
+	return conflicts
+}
+
+func (c conflictCase) changeDeployment(d *appsv1.Deployment) {
+	d.Spec.Template.Labels = fixture.App().Selector().MatchLabels
+	d.Spec.Template.Spec.Containers = []corev1.Container{{
+		Name: "app", Image: "web:fix",
+		Env:   []corev1.EnvVar{{Name: "LOG_LEVEL", Value: "debug"}},
+		Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP}},
+	}}
+	if c.sharesCount {
+		d.ManagedFields = []metav1.ManagedFieldsEntry{{
+			Manager: v1alpha1.FieldManager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: "apps/v1",
+			FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
+		}}
+	}
+}
+
+// report returns the status, and the notes of the Events, beginning with that on the Application.
+func (c conflictCase) report(t *testing.T) (*v1alpha1.ApplicationStatus, []string) {
+	t.Helper()
+	app := c.application()
+	intents, err := desired.Intents(conflictTypes, app)
+	if err != nil {
+		t.Fatal(err)
+	}
+	service := fixture.Service()
+	service.Spec.Selector = app.Selector().MatchLabels
+	children := []*outcome.Result{
+		{Kind: "Deployment", Name: app.Name, Live: fixture.Deployment(c.changeDeployment), Conflicts: c.conflicts(c.deployment...)},
+		{Kind: "Service", Name: app.Name, Live: service, Conflicts: c.conflicts(c.service...)},
+	}
+	for _, child := range children {
+		child.Intent = intents[child.Kind]
+		child.Outcome = outcome.Unchanged
+		if len(child.Conflicts) > 0 && !c.yields {
+			child.Outcome = outcome.Conflict
+		}
+	}
+	cause := ""
+	if c.podsFail {
+		cause = "container app cannot pull its image (ImagePullBackOff)"
+	}
+
+	derived := new(status.Derive(app, "", cause, fixture.Start, children...))
+	if c.contestsStatus {
+		derived = status.WithOwnConflicts(app, derived, c.conflicts(".status.phase"))
+	}
+	recorder := &fixture.Recorder{T: t}
+	(&Reporter{Recorder: recorder}).announceTransitions(t.Context(), app, &Memory{}, derived, children...)
+	return derived, recorder.Notes
+}
+
+// The golden file has one sentence on each line, so that a change of wording is a readable diff.
+func TestConflictMessagesMatchTheGoldenFile(t *testing.T) {
+	count := []string{countField}
+	image := []string{imageField}
+	three := []string{countField, imageField, variableField}
+	var text strings.Builder
+	for _, c := range []conflictCase{
+		{name: "kubectl scale", manager: "kubectl", deployment: count},
+		{name: "kubectl set image", manager: "kubectl-set", deployment: image},
+		{name: "a variable under Absorb and Helm", manager: "kubectl-set", deployment: []string{variableField}, absorbs: true, mark: byHelm},
+		{name: "kubectl scale after a bad release", manager: "kubectl", deployment: count, podsFail: true},
+		{name: "a release of a count that kubectl shares", manager: "kubectl", deployment: count, sharesCount: true},
+		{name: "a release of a count that k9s shares", manager: "k9s", deployment: count, sharesCount: true},
+		{name: "the image, and a probe that the spec has removed", manager: "kubectl-edit", deployment: []string{imageField, probeField}},
+		{name: "a source in place of a variable's value", manager: "kubectl-edit", deployment: []string{sourceField}},
+		{name: "the Service's port", manager: "kubectl-edit", service: []string{portField}},
+		{name: "both children", manager: "kubectl-edit", deployment: image, service: []string{typeField}},
+		{name: "kubectl set image under Argo CD", manager: "kubectl-set", deployment: image, mark: byArgoCD},
+		{name: "both children under Flux", manager: "kubectl-edit", deployment: image, service: []string{portField}, mark: byFlux},
+		{name: "a shared count that a HelmRelease has reset", manager: "kubectl", deployment: count, sharesCount: true, mark: byFluxHelm},
+		{name: "a kept hotfix that Flux has reset", manager: v1alpha1.FieldManagerKept, deployment: image, mark: byFlux},
+		{name: "the image and a field of the status", manager: "kubectl-edit", deployment: image, contestsStatus: true},
+		{name: "a HorizontalPodAutoscaler", manager: "kube-controller-manager", deployment: count},
+		{name: "three fields of a controller", manager: "tuner", deployment: three},
+		{name: "three fields of Lens under Argo CD", manager: "node-fetch", deployment: three, mark: byArgoCD},
+		{name: "scaled to zero", deployment: count},
+		{name: "scaled to zero under Flux", deployment: count, mark: byFlux},
+		{name: "scaled to zero under Yield and Flux", deployment: count, yields: true, mark: byFlux},
+		{name: "kubectl set image under Yield and Argo CD", manager: "kubectl-set", deployment: image, yields: true, mark: byArgoCD},
+	} {
+		reported, notes := c.report(t)
+		note := notes[0]
+		if note == reported.Message {
+			note = "(the same)"
+		}
+		fmt.Fprintf(&text, "# %s\nstatus: %s\nEvent:  %s\n\n", c.name, reported.Message, note)
+	}
+	golden.Check(t, "conflicts.txt", strings.ReplaceAll(text.String(), ". ", ".\n        "))
+}
+
+// vary returns each of the cases with each of the values.
+func vary[T bool | string | []string](cases []conflictCase, set func(*conflictCase, T), values ...T) (varied []conflictCase) {
+	for _, c := range cases {
+		for _, value := range values {
+			set(&c, value)
+			varied = append(varied, c)
+		}
+	}
+	return varied
+}
+
+func TestEachBlockingConflictEndsInTheCommandAndWarnsAboutGit(t *testing.T) {
+	const command = " run kubectl application resolve web --namespace=shop"
+	cases := []conflictCase{{}, {absorbs: true}}
+	cases = vary(cases, func(c *conflictCase, mark string) { c.mark = mark }, byHelm, byArgoCD, byFlux)
+	cases = vary(cases, func(c *conflictCase, name string) { c.manager = name }, "kubectl-edit", "node-fetch", "kube-controller-manager")
+	cases = vary(cases, func(c *conflictCase, fields []string) { c.deployment = fields },
+		nil, []string{countField}, []string{countField, imageField, variableField}, []string{imageField, probeField, sourceField})
+	cases = vary(cases, func(c *conflictCase, fields []string) { c.service = fields }, nil, []string{typeField, portField})
+	cases = vary(cases, func(c *conflictCase, fail bool) { c.podsFail = fail }, false, true)
+	cases = vary(cases, func(c *conflictCase, contests bool) { c.contestsStatus = contests }, false, true)
+	cases = slices.DeleteFunc(cases, func(c conflictCase) bool { return c.deployment == nil && c.service == nil })
+
+	for _, c := range cases {
+		reported, texts := c.report(t)
+		if slices.ContainsFunc(texts, func(note string) bool { return len(note) > 1024 }) {
+			t.Errorf("%+v: the API server would reject an Event", c)
+		}
+		for _, name := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionSynced, v1alpha1.ConditionStalled} {
+			texts = append(texts, fixture.Condition(t, *reported, name).Message)
+		}
+		for _, text := range append(texts, reported.Message) {
+			endsInCommand := strings.HasSuffix(text, command) && strings.Count(text, command) == 1
+			if !endsInCommand || strings.Contains(text, "Git") == (c.mark == byHelm) {
+				t.Errorf("%+v: %s", c, text)
+				break
+			}
+		}
+	}
+}
