@@ -1,4 +1,5 @@
 # A hardened web service. Its pods pass the restricted Pod Security level, and a release drops no request.
+# An autoscaler runs two to six pods.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

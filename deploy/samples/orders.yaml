@@ -1,4 +1,5 @@
 # A service with an HTTP port, a gRPC port and a metrics port. The image is a stand-in that answers only on the first.
+# A release keeps each old pod until a new one is ready, and fails after two minutes without progress. Five revisions are kept.
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata:

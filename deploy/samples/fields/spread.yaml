@@ -10,4 +10,4 @@ spec:
     maxSkew: 1
     labelSelector: {matchLabels: {app: spread}}
     matchLabelKeys: [pod-template-hash]
-  strategy: {type: Recreate}
+    nodeTaintsPolicy: Honor

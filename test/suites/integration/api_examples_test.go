@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// readmeExamples returns the manifests from the section "Fields of the pod" of apis/README.md onwards, keyed by Application name.
+// readmeExamples returns the samples that apis/README.md links from the section "Fields of the pod" onwards, keyed by Application name.
 func readmeExamples() map[string]string {
 	GinkgoHelper()
 	readme, err := os.ReadFile("../../../apis/README.md")
@@ -23,10 +23,12 @@ func readmeExamples() map[string]string {
 	_, section, found := strings.Cut(string(readme), "\n## Fields of the pod\n")
 	Expect(found).To(BeTrue(), "apis/README.md should have the section Fields of the pod")
 	manifests := map[string]string{}
-	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, -1) {
+	for _, path := range regexp.MustCompile(`deploy/samples/fields/[a-z-]+\.yaml`).FindAllString(section, -1) {
+		sample, err := os.ReadFile("../../../" + path)
+		Expect(err).NotTo(HaveOccurred())
 		app := &v1alpha1.Application{}
-		Expect(yaml.UnmarshalStrict([]byte(block[1]), app)).To(Succeed())
-		manifests[app.Name] = block[1]
+		Expect(yaml.UnmarshalStrict(sample, app)).To(Succeed())
+		manifests[app.Name] = string(sample)
 	}
 	return manifests
 }
@@ -52,7 +54,6 @@ var _ = Describe("The examples in apis/README.md", func() {
 				Expect(service.Spec.LoadBalancerSourceRanges).To(ConsistOf("192.0.2.0/24"))
 			},
 			"spread": func(deployment *appsv1.Deployment, _ *corev1.Service) {
-				Expect(deployment.Spec.Strategy).To(Equal(appsv1.DeploymentStrategy{Type: appsv1.RecreateDeploymentStrategyType}))
 				Expect(deployment.Spec.Template.Spec.TopologySpreadConstraints).To(ConsistOf(
 					HaveField("LabelSelector.MatchLabels", Equal(map[string]string{v1alpha1.LabelApp: "spread"}))))
 			},
@@ -79,6 +80,7 @@ var _ = Describe("The examples in apis/README.md", func() {
 			if app.Spec.Expose != "" {
 				Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(app), service)).To(Succeed())
 			}
+			Expect(deployment.Spec.Strategy.Type).To(Equal(appsv1.RollingUpdateDeploymentStrategyType), "a release would be an outage")
 			check(deployment, service)
 		}
 		expectNoFailures()

@@ -30,8 +30,21 @@ func TestDocsQuoteSamplesVerbatim(t *testing.T) {
 			count++
 		}
 	}
-	if samples, err := filepath.Glob(filepath.Join(root, "deploy/samples/fields/*.yaml")); err != nil || count < len(samples) {
-		t.Errorf("%d of %d samples are shown, %v", count, len(samples), err)
+	if count == 0 {
+		t.Error("no page quotes a sample")
+	}
+}
+
+func TestAPIGuideLinksEachSampleOfFields(t *testing.T) {
+	samples, err := os.ReadDir(filepath.Join(root, "deploy/samples/fields"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	guide := pages(t)["apis/README.md"]
+	for _, sample := range samples {
+		if !strings.Contains(guide, "/samples/fields/"+sample.Name()+")") {
+			t.Errorf("apis/README.md does not link %s", sample.Name())
+		}
 	}
 }
 
