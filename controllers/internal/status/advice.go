@@ -157,10 +157,6 @@ func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
 	return way
 }
 
-// startAfterZero gives the Deployment the spec's pod template before it gets pods again.
-const startAfterZero = "To start the spec's pods, scale the Application to 0, wait until it is Ready, and scale it up again. " +
-	"In Git, that takes two commits. Scaling the Deployment up instead can start the release that was stopped"
-
 // advice returns the remedies for some conflicting fields of a child: the edits of the spec, and then taking the fields.
 func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, fields []ownership.FieldConflict) string {
 	var parts, edits []string
@@ -177,7 +173,11 @@ func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome
 	}
 
 	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return c.Owner() == managedfields.ScaledToZero }) {
-		parts = append(parts, startAfterZero)
+		parts = append(parts, "Scaling the Deployment up can start the stopped release again",
+			"To start another release, put it into the spec, scale the Application to 0 in its manifest, wait until it is Ready, and scale it up")
+		if isSyncedFromGit(app) {
+			parts = append(parts, "In Git, that takes two commits")
+		}
 	}
 	for _, edit := range edits {
 		parts = append(parts, fmt.Sprintf("For %s, you can %s", strings.Join(firstOf(paths[edit], maxNamedConflicts), " and "), edit))
@@ -187,9 +187,9 @@ func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome
 	}
 	take := "To apply the spec's value, " + takeField
 	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) && !c.IsFirm() }) {
-		take += " if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
+		take = "If its manager has stopped writing a field, " + takeField + " to apply the spec's value; if not, set spec.conflictPolicy to Yield"
 	} else if slices.ContainsFunc(conflicts, isWithAutoscaler) {
-		take += " if no HorizontalPodAutoscaler sets it any more"
+		take = "If no HorizontalPodAutoscaler sets the count any more, " + takeField + " to apply the spec's value"
 	}
 	return sentences(append(parts, take)...)
 }

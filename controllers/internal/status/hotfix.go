@@ -62,12 +62,12 @@ func hotfixAdvice(app *v1alpha1.Application, sources *desired.Sources, result *o
 	case app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb:
 		return edits
 	case len(steps) > 1:
-		edits += ". Along with these edits, " + setAbsorb
+		edits += ". With any of these edits, also " + setAbsorb
 	default:
 		edits += ", and " + setAbsorb
 	}
 	if isPolicyEnough(app, result) {
-		return sentences(edits, "If you set only that policy, the spec's values replace the live ones")
+		return sentences(edits, "To apply the spec's values instead, set only that policy")
 	}
 	return edits
 }
@@ -82,7 +82,7 @@ func hotfixStep(app *v1alpha1.Application, sources *desired.Sources, result *out
 	case needsRemovedField(result.Intent, conflict):
 		return "To allow the removal, delete all of " + displayPath(partToRemove(result.Intent, conflict).String()) + " from the " + result.Kind
 	case conflict.Against != "":
-		return "Change one of the two fields that exclude each other"
+		return "Change one of the two fields that exclude each other, in the " + result.Kind + " or in " + place
 	case targetsOwnNumber(app, sources, result, conflict):
 		return "To keep the live targetPort, edit " + place + ": " + setTargetsByNumber
 	case isTargetPort(conflict):

@@ -133,7 +133,7 @@ func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 		says, lacks string
 	}{
 		{"Abort, after managedFields were cleared", outcome.Conflict, []ownership.Conflict{lostImage, lostCount}, v1alpha1.ReasonOwnershipLost, true, lost, "For .spec.replicas"},
-		{"Abort, with a known owner after managedFields were cleared", outcome.Conflict, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldConflict, true, "if its manager has stopped writing it", lost},
+		{"Abort, with a known owner after managedFields were cleared", outcome.Conflict, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldConflict, true, "If its manager has stopped writing", lost},
 		{"Yield, after managedFields were cleared", outcome.Unchanged, []ownership.Conflict{lostImage}, v1alpha1.ReasonOwnershipLost, true, lost, takeBack},
 		{"Yield, with a known owner after managedFields were cleared", outcome.Unchanged, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldsYielded, false, takeBack, "For "},
 		{"Yield, with a known owner for one of two fields", outcome.Unchanged, []ownership.Conflict{lostImage, applied, lostCount}, v1alpha1.ReasonFieldsYielded, true, others, lost},

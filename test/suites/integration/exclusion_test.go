@@ -85,7 +85,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byEditOfApp(`env: [{name: A, value: ours, valueFrom: null}]`),
 			conflict: onDeployment(appField(`env[name="A"].valueFrom.fieldRef`), "kubectl-edit", byUpdate),
 			against:  appField(`env[name="A"].value`),
-			advice:   "Change one of the two fields that exclude each other, and set spec.hotfixPolicy to Absorb",
+			advice:   "Change one of the two fields that exclude each other",
 		}),
 		Entry("a Service port with a changed number", exclusion{
 			spec:     "port: 8080, expose: NodePort",
@@ -102,7 +102,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=8080,protocol="UDP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
-			advice:   "Change one of the two fields that exclude each other, and set spec.hotfixPolicy to Absorb",
+			advice:   "Change one of the two fields that exclude each other",
 		}),
 	)
 

@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"context"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -53,13 +54,13 @@ var _ = Describe("The advice on a hotfix", func() {
 		Entry("after an edit in an unknown dashboard", "console"),
 	)
 
-	DescribeTable("starts no pod of a release that was scaled to zero, if the user", withControllers, func(ctx SpecContext, commands ...string) {
+	DescribeTable("starts no pod of a release that was scaled to zero, if the user", withControllers, func(ctx SpecContext, restart func(context.Context)) {
 		releaseWorkingRevision(ctx, "{image: a:1, replicas: 2}")
 		releaseWorkingRevision(ctx, "{image: a:harmful, replicas: 2}")
 		mustKubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		Eventually(ctx, podUIDs).Should(BeEmpty())
 		givenHandled(ctx, "{image: a:1, replicas: 2}")
-		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("scale the Application to 0, wait until it is Ready, and scale it up again"))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("scale the Application to 0 in its manifest, wait until it is Ready"))
 
 		// The generation of a ReplicaSet rises whenever it is scaled, however briefly.
 		stoppedGeneration := func() string {
@@ -68,17 +69,20 @@ var _ = Describe("The advice on a hotfix", func() {
 		}
 		before := stoppedGeneration()
 		Expect(before).NotTo(BeEmpty())
-		for _, command := range commands {
-			Expect(pasteWithInput(ctx, "kubectl "+command+" --namespace="+namespace, "t\ny\n").code).To(BeZero(), command)
-		}
+		restart(ctx)
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:1"))
 		Eventually(ctx, podUIDs).Should(HaveLen(2))
 		Expect(stoppedGeneration()).To(Equal(before))
-		expectNextRelease(ctx, "replicas: 2")
+		expectNextRelease(ctx, "replicas: 3")
 	},
-		Entry("scales the Application",
-			"scale appl/web --replicas=0", "wait appl/web --for=condition=Ready --timeout=3m", "scale appl/web --replicas=2"),
-		Entry("takes the count", "application resolve web"),
+		Entry("scales the Application", func(ctx context.Context) {
+			applySpec(ctx, "{image: a:1, replicas: 0}")
+			mustKubectl(ctx, "wait", "appl/web", "--for=condition=Ready", "--timeout=3m")
+			applySpec(ctx, "{image: a:1, replicas: 2}")
+		}),
+		Entry("takes the count", func(ctx context.Context) {
+			Expect(pasteWithInput(ctx, "kubectl application resolve web --namespace="+namespace, "t\ny\n").code).To(BeZero())
+		}),
 	)
 
 	It("ends in the command while the pods fail", withControllers, func(ctx SpecContext) {
