@@ -111,7 +111,7 @@ func rollbackJourneys() []rollbackJourney {
 		{
 			name:     "a hotfix of args that were the whole release",
 			actions:  []action{applies(podValues{image: "shop:1", mode: "one", memory: "100Mi", arg: "bad"}), adjustArgs},
-			says:     `Unless revision 2 needs the hotfix.*patched.*\n.* --remove.*\nThen wait`,
+			says:     `previous release, .*args = none:(?s:.*)Unless revision 2 needs the hotfix.*patched.*\n.* --remove.*\nThen wait`,
 			exitCode: 1,
 		},
 		{

@@ -86,8 +86,9 @@ func (e *HotfixError) Error() string {
 	specImage := printable.Text(p.State.App.Spec.Image)
 	liveImage := printable.Text(revision.ImageOf(p.State.App, &p.State.Deployment.Spec.Template))
 	if e.previous != nil {
-		fmt.Fprintf(&b, "If release %s is the mistake, return to the previous release, with image %s:\n  %s\n",
-			specImage, e.previous.Image(), e.previous.Command(e.target))
+		_, previous := e.previous.DescribeReleases(e.Redact)
+		fmt.Fprintf(&b, "If release %s is the mistake, return to the previous release, with %s:\n  %s\n",
+			specImage, previous, e.previous.Command(e.target))
 	}
 	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec, and stay on image %s:\n  %s\n", liveImage, e.keepCommand())
 

@@ -26,7 +26,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Plan is the edit of an Application that restores one revision, with its effect on the ownership of the Deployment's
@@ -130,8 +132,17 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, o Options) (*P
 // Revision returns the number of the revision to restore.
 func (p *Plan) Revision() int64 { return p.number }
 
-// Image returns the escaped image of the revision to restore.
-func (p *Plan) Image() string { return printable.Text(revision.Image(p.State.App, p.ReplicaSet)) }
+// DescribeReleases names the releases of the spec and of the revision by their images. If those are equal, it adds a value that differs.
+func (p *Plan) DescribeReleases(hidesVariables bool) (ofSpec, ofRevision string) {
+	ofSpec = "image " + printable.Text(p.State.App.Spec.Image)
+	ofRevision = "image " + printable.Text(revision.Image(p.State.App, p.ReplicaSet))
+	if ofSpec != ofRevision || len(p.Steps) == 0 {
+		return ofSpec, ofRevision
+	}
+	step := p.Steps[0]
+	start := ofSpec + " and " + words.Path(step.Path) + " = "
+	return start + redact.Text(hidesVariables, step.Path, step.Before, "none"), start + redact.Text(hidesVariables, step.Path, step.After, "none")
+}
 
 // Command returns the command that restores the revision.
 func (p *Plan) Command(target shell.Target) string {

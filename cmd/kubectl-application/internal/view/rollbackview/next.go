@@ -20,8 +20,8 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 	switch cause := whyPodsStay(p, conflicts); {
 	case p.Running != nil:
 		fmt.Fprintf(v.Out, "Nothing was changed. The spec already has an earlier release, which is held back because %s.\n", cause)
-		lead = fmt.Sprintf("If the Deployment's release, with image %s, is the mistake, deploy the spec, with image %s. To do so,",
-			p.Running.Image(), p.Image())
+		ofSpec, running := p.Running.DescribeReleases(v.Redact)
+		lead = fmt.Sprintf("If the Deployment's release, with %s, is the mistake, deploy the spec, with %s. To do so,", running, ofSpec)
 	case len(p.Steps) == 0:
 		// The preview has said that nothing changes.
 	case cause != "":
@@ -38,8 +38,9 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 		lead = "Then"
 	}
 	if p.Running != nil {
-		fmt.Fprintf(v.Out, "If the spec is the mistake, as after an apply of an outdated file, stay on revision %d, with image %s:\n  %s\n",
-			p.Running.Revision(), p.Running.Image(), p.Running.Command(v.Target))
+		_, running := p.Running.DescribeReleases(v.Redact)
+		fmt.Fprintf(v.Out, "If the spec is the mistake, as after an apply of an outdated file, stay on revision %d, with %s:\n  %s\n",
+			p.Running.Revision(), running, p.Running.Command(v.Target))
 	}
 	if keep := p.KeepYieldedCommand(v.Target); keep != "" {
 		fmt.Fprintf(v.Out, "The spec still differs from the revision in fields that are yielded. Put the revision's values into the spec:\n  %s\n", keep)
