@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -69,10 +70,21 @@ func (w *world) newRun(ctx context.Context, p program) (*run, error) {
 func (r *run) play(ctx context.Context) error {
 	for n, s := range r.program {
 		if err := r.step(ctx, n, s); err != nil {
-			return r.withJournal(err)
+			return r.withJournal(cmp.Or(r.forcedRequest(), err))
 		}
 	}
 	return nil
+}
+
+// forcedRequest returns a failure if the operator has forced a request. A run that does not come to rest has not judged its writes.
+func (r *run) forcedRequest() error {
+	all, err := r.world.requests.in(r.namespace)
+	for _, request := range all {
+		if request.event.Forced() {
+			return &failure{invariant: neverForces, text: request.String(), isForbiddenWrite: true}
+		}
+	}
+	return err
 }
 
 func (r *run) withJournal(err error) error {
