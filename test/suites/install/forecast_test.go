@@ -36,6 +36,9 @@ func upgradeAfterEditsSpecs(s *site) {
 			echo '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "store"}, "data": {"legacy": "true"}}' |
 				kubectl --namespace shop apply --server-side --field-manager=former --filename -`)).To(Succeed())
 
+		By("waiting until the API server publishes the schema of the chart's CRD")
+		Eventually(ctx, s.run).WithArguments("kubectl explain backups.spec.days").Should(Succeed())
+
 		By("predicting each conflict that Helm then reports, and the leftover")
 		upgrade := "helm upgrade" + release + " --set release=2"
 		predict := "helm template" + release + " --set release=2 | kubectl application conflicts --namespace shop -f - --field-manager=helm"
