@@ -56,7 +56,7 @@ test: assets $(TOOLS)/parts ## Run the core tests: short unit tests, test/envtes
 
 .PHONY: test-slow
 test-slow: controlplane $(TOOLS)/parts ## Run all tests that `make test` leaves out, on bin/controlplane and with the race detector
-	@exec $(TOOLS)/parts --make='$(MAKE)' --jobs=5 --first=test-build KUBEBUILDER_ASSETS='$(BIN)/controlplane' $(slow-jobs)
+	@exec $(TOOLS)/parts --make='$(MAKE)' --jobs=4 --first=test-build KUBEBUILDER_ASSETS='$(BIN)/controlplane' $(slow-jobs)
 
 .PHONY: test-unit
 test-unit: ## Run the tests that need no API server; PKG=./controllers/... selects packages

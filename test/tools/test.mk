@@ -130,7 +130,7 @@ names-stories := $(filter-out file,$(origin STORIES))
 # The core specs are few, so a second control plane for each suite would cost more than it saves.
 core-stories = $(if $(names-stories),$(STORIES:%=story-%),PART=core $(if $(filter file,$(origin SUITE_PROCS)),SUITE_PROCS=1) $(CORE_SUITES:%=story-%))
 slow-stories = $(if $(names-stories),,PART=slow) $(STORIES:%=story-%)
-# The suites start first, because they mostly wait. The jobs that mostly compile then keep the cores busy until the end.
+# The suites start first, because they take longest. The jobs that mostly compile then keep the cores busy until the end.
 slow-jobs = $(slow-stories) slow-unit $(program-jobs)
 ifeq ($(PART),core)
 label-filter := --label-filter=core --silence-skips
