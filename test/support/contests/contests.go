@@ -75,20 +75,26 @@ func (a *Arena) ServeFlipper(ctx context.Context) (*harness.Webhook, error) {
 	})
 }
 
-// Run repeats the scenario's change to the named Deployment at the given interval, until ctx ends.
+// Run repeats the scenario's change to the named Deployment until ctx ends, with at least the given pause.
 func (c Contest) Run(ctx context.Context, a *Arena, name string, pause time.Duration) error {
-	ticker := time.NewTicker(pause)
-	defer ticker.Stop()
+	timer := time.NewTimer(pause)
+	defer timer.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-ticker.C:
+		case <-timer.C:
 		}
+		started := time.Now()
 		// Conflict and NotFound are expected: another writer was faster, or the object is briefly missing.
 		if err := c.disturb(ctx, a, name); ctx.Err() == nil && client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 			return errors.Join(fmt.Errorf("%s, on %s", c.Name, name), err)
 		}
+
+		// On a busy machine, a fixed pause would leave the operator no time for a write between two changes.
+		// The limit keeps the changes frequent enough to use up the write budget.
+		adapted := min(10*time.Since(started), 4*time.Second)
+		timer.Reset(max(pause, adapted))
 	}
 }
 
