@@ -63,6 +63,8 @@ type world struct {
 	spec, applied string
 	// foreign has the fields of the pod template that the manager "other" has applied, and admitted those that admission has set.
 	foreign, admitted string
+	// edited is a spec whose Deployment a person has written over the live one, with kubectl edit.
+	edited string
 }
 
 func (w world) request(tb testing.TB) *request {
@@ -71,6 +73,10 @@ func (w world) request(tb testing.TB) *request {
 	must(tb, server.ApplyObject(v1alpha1.FieldManager, deploymentFor(tb, cmp.Or(w.applied, w.spec))))
 	if w.foreign != "" {
 		must(tb, server.ForceApply("other", "{metadata: {name: web}, spec: {template: {"+w.foreign+"}}}"))
+	}
+	if w.edited != "" {
+		edited := deploymentFor(tb, w.edited).Object["spec"]
+		must(tb, server.Update("kubectl-edit", func(live map[string]any) { live["spec"] = edited }))
 	}
 	live, err := server.Live()
 	must(tb, err)
