@@ -47,12 +47,16 @@ func (r *request) plan(c candidate, replacesHotfixes bool) (*Plan, error) {
 		owned:            managed.Filter(func(e managedfields.Entry) bool { return e.Name == v1alpha1.FieldManager }).AllFields(),
 		others:           managed.Filter(func(e managedfields.Entry) bool { return e.Name != v1alpha1.FieldManager }),
 	}
-	if err := p.compute(r.readSchema); err != nil {
-		return nil, fmt.Errorf("cannot roll back Application %s to revision %d: %w. You can also apply the file of that release, "+
-			"or choose another revision with --to-revision. List the revisions:\n  %s",
-			r.state.App.Name, c.number, err, HistoryCommand(r.target, r.state.App.Name))
+	err := p.compute(r.readSchema)
+	if err == nil {
+		return p, nil
 	}
-	return p, nil
+	alternative := "You can also apply the file of that release, or choose"
+	if _, hasOwnAdvice := errors.AsType[*trafficError](err); hasOwnAdvice {
+		alternative = "You can also choose"
+	}
+	return nil, fmt.Errorf("cannot roll back Application %s to revision %d: %w. %s another revision with --to-revision. List the revisions:\n  %s",
+		r.state.App.Name, c.number, err, alternative, HistoryCommand(r.target, r.state.App.Name))
 }
 
 // compute selects the revision's values that belong into the spec, edits the spec until it yields them, and checks the

@@ -3,7 +3,6 @@ package rollback
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -18,13 +17,34 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/portref"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
+var selectorPath = fieldpath.MakePathOrDie("spec", "selector")
+
+// trafficError says that a plan would leave a working port of the Service without pods.
+type trafficError struct {
+	plan          *Plan
+	field         serviceField
+	cause, remedy string
+}
+
+func (e *trafficError) Error() string {
+	finding := e.field.name + " " + e.cause + ", so the Service would lose its pods. "
+	if e.field.isInSpec {
+		return finding + "Apply the file of that release instead, which restores the Service too. Without that file, first " + e.remedy
+	}
+	return finding + "First " + e.remedy
+}
+
 // checkService fails if the rollback would take its pods from a port of the Service that works. If the Service would miss the restored
 // pods where it reaches none now, it only warns. That covers the route, which leads to a port of the Service.
+//
+// A port works if the predicted Service or the live one reaches serving pods. The two differ during a stalled release, while the
+// operator keeps the live Service on the old pods. It stops doing so once the rollback has ended that rollout.
 func (p *Plan) checkService() error {
 	child, err := p.State.Child(appobject.Service)
 	if err != nil || child.Intent == nil {
@@ -53,26 +73,46 @@ func (p *Plan) checkService() error {
 	// Check its selector, and then its ports.
 	restored := p.restoredPods()
 	current := []*corev1.PodTemplateSpec{&desired.Spec.Template, &p.State.Deployment.Spec.Template}
-	serving := p.servingPods(service)
+	live := p.State.OwnService()
 	if !reach.Selects(&service.Spec, restored) {
+		selector := p.serviceField(service, selectorPath)
 		if !slices.ContainsFunc(current, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
-			return nil // the Service is meant for other pods
+			return p.warnOfUnmatchedSelector(child, restored) // the Service may be meant for other pods
 		}
-		selector := p.serviceField(service, fieldpath.MakePathOrDie("spec", "selector"))
-		if len(serving) > 0 {
-			return fmt.Errorf("%s does not match the revision's pod labels: change the selector first", selector)
+		if len(p.servingPods(service)) > 0 || len(p.servingPods(live)) > 0 {
+			return &trafficError{
+				plan: p, field: selector, cause: "does not match the revision's pod labels",
+				remedy: "give the Service a selector that matches the pods of both releases",
+			}
 		}
-		p.warn("%s does not match the pod labels of revision %d, so the Service reaches no pod until you change its selector", selector, p.number)
+		p.warn("%s does not match the pod labels of revision %d, so the Service reaches no pod until you change its selector", selector.name, p.number)
 	}
 	if before, after := p.State.App.ServicePort(), child.App.ServicePort(); before != nil && after != nil && *before != *after {
 		p.warn("the port of Service %s changes from %d to %d, because it follows spec.port: set spec.servicePort to keep it",
 			service.Name, *before, *after)
+		live = nil // the clients of the restored number are cut off now, and a refusal would leave them so
 	}
-	return p.checkPorts(service, restored, current, serving)
+	return p.checkPorts(service, live, restored, current)
+}
+
+// warnOfUnmatchedSelector warns if the spec's own selector misses the restored pods. Another manager's selector is no reason to warn.
+func (p *Plan) warnOfUnmatchedSelector(service *children.Child, restored *corev1.PodTemplateSpec) error {
+	desired := &corev1.Service{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(service.Intent.Object().Object, desired); err != nil {
+		return err
+	}
+	if len(desired.Spec.Selector) > 0 && !reach.Selects(&desired.Spec, restored) {
+		p.warn("%s does not match the pod labels of revision %d: correct it, unless the Service is meant for other pods",
+			p.serviceField(desired, selectorPath).name, p.number)
+	}
+	return nil
 }
 
 // servingPods returns the templates of the pods that a Service reaches now, except for those of a failing revision.
 func (p *Plan) servingPods(service *corev1.Service) (serving []*corev1.PodTemplateSpec) {
+	if service == nil {
+		return nil
+	}
 	for i := range p.State.ReplicaSets {
 		if rs := &p.State.ReplicaSets[i]; hasAvailablePods(rs) && !isFailing(p.State, rs) && reach.Selects(&service.Spec, &rs.Spec.Template) {
 			serving = append(serving, &rs.Spec.Template)
@@ -81,19 +121,37 @@ func (p *Plan) servingPods(service *corev1.Service) (serving []*corev1.PodTempla
 	return serving
 }
 
-func (p *Plan) checkPorts(service *corev1.Service, restored *corev1.PodTemplateSpec, current, serving []*corev1.PodTemplateSpec) error {
+// servesOn reports whether the live Service, which may be nil, reaches serving pods at the number and protocol of a port.
+func (p *Plan) servesOn(live *corev1.Service, port corev1.ServicePort) bool {
+	serving := p.servingPods(live)
+	if len(serving) == 0 {
+		return false
+	}
+	for _, livePort := range live.Spec.Ports {
+		if portKey("port", livePort.Port, livePort.Protocol).Equals(*portKey("port", port.Port, port.Protocol)) {
+			return slices.ContainsFunc(serving, portref.Of(livePort).Among(serving...).IsDeclaredBy)
+		}
+	}
+	return false
+}
+
+func (p *Plan) checkPorts(service, live *corev1.Service, restored *corev1.PodTemplateSpec, current []*corev1.PodTemplateSpec) error {
+	serving := p.servingPods(service)
 	for _, port := range service.Spec.Ports {
 		reference := portref.Of(port).Among(slices.Concat(current, serving)...)
 		declares := reference.IsDeclaredBy
-		name := p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", portKey("port", port.Port, port.Protocol)))
+		place := p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", portKey("port", port.Port, port.Protocol)))
 		target := printable.Text(reference.Target.String())
 		switch {
 		case declares(restored):
 			// The port reaches the restored pods.
-		case slices.ContainsFunc(serving, declares):
-			return fmt.Errorf("%s targets the container port %s, which the revision lacks: change its targetPort or remove the port first", name, target)
+		case slices.ContainsFunc(serving, declares), p.servesOn(live, port):
+			return &trafficError{
+				plan: p, field: place, cause: "targets the container port " + target + ", which the revision lacks",
+				remedy: "give the port a targetPort that both releases have, or remove the port",
+			}
 		case !reference.IsNumber(), slices.ContainsFunc(current, declares):
-			p.warn("%s targets the container port %s, which revision %d lacks: change its targetPort or remove the port", name, target, p.number)
+			p.warn("%s targets the container port %s, which revision %d lacks: change its targetPort or remove the port", place.name, target, p.number)
 		default: // containers need not declare their ports
 			p.warn("port %d of Service %s targets port %s, which no container declares: check that revision %d listens on it",
 				port.Port, service.Name, target, p.number)
@@ -107,11 +165,16 @@ func portKey(name string, number int32, protocol corev1.Protocol) *value.FieldLi
 }
 
 // serviceField names a field of the Service for a message, at its place in spec.service if the spec sets it.
-func (p *Plan) serviceField(service *corev1.Service, path fieldpath.Path) string {
+type serviceField struct {
+	name     string
+	isInSpec bool
+}
+
+func (p *Plan) serviceField(service *corev1.Service, path fieldpath.Path) serviceField {
 	if inSpec := join(specPath("service"), path...); ownership.ValueAt(p.edited.Object, inSpec) != nil {
-		return words.Path(inSpec)
+		return serviceField{name: words.Path(inSpec), isInSpec: true}
 	}
-	return words.Path(path) + " of Service " + service.Name
+	return serviceField{name: words.Path(path) + " of Service " + service.Name}
 }
 
 // restoredPods returns the revision's pod template, with the live labels and ports that stay because they are not the operator's.
