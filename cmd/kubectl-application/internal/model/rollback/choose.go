@@ -2,8 +2,10 @@ package rollback
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,6 +25,7 @@ import (
 //  2. If the spec is held back but equals a revision of Rank, the spec may be right already:
 //     - if a hotfix has overwritten its pod template, the rollback fails, and names the choices;
 //     - if that revision has worked and precedes the running release, a manual rollback changes nothing, and names the choices.
+//       Under a pause, a running revision that only lacks fields of the spec does not count as a release.
 //  3. Otherwise the choice is the first revision of Rank that changes the spec. The rollback fails instead if it cannot restore
 //     that revision, or if the previous release differs from the spec only in the fields of a hotfix.
 //  4. At zero replicas, the rollback also fails if that choice skips a release that is missing from the history.
@@ -131,10 +134,23 @@ func (r *request) laterRunningRelease(ofSpec *Plan) *Plan {
 		return nil
 	}
 	p, err := r.restore(candidate{running, revision.Number(running)})
+	if refusal, isRefused := errors.AsType[*trafficError](err); isRefused {
+		p, err = refusal.plan, nil // it is still a choice, and its command says how to keep the traffic
+	}
 	if err != nil || len(p.Steps) == 0 {
 		return nil // without steps, it is the same release, as after kubectl rollout restart
 	}
+	if r.state.App.Spec.Paused && p.onlyRemovesFields() {
+		return nil // a removal by hand leaves no claim, and resuming would bring the fields back
+	}
 	return p
+}
+
+// onlyRemovesFields reports whether the revision differs from the spec's pod template only by lacking some of its fields.
+func (p *Plan) onlyRemovesFields() bool {
+	restored := templateOf(p.after.Intent.Object().Object)
+	setsValue := func(c change) bool { return c.After != nil && !isEmptyStruct(c.After) }
+	return !slices.ContainsFunc(p.desired.changesTo(restored), setsValue)
 }
 
 // planForDefault plans the rollback to the best revision whose restoration changes the spec. If that revision cannot be

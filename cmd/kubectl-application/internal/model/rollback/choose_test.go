@@ -63,6 +63,7 @@ func describeChoice(p *Plan, err error) string {
 
 func TestRollbackChoosesARevisionOrRefuses(t *testing.T) {
 	const restart = ", podAnnotations: {restarted: now}"
+	const variable = ", env: [{name: HARMFUL, value: x}]"
 	a, b, c := release{spec: "image: a"}, release{spec: "image: b"}, release{spec: "image: c"}
 	for _, row := range []struct {
 		name    string
@@ -166,6 +167,28 @@ func TestRollbackChoosesARevisionOrRefuses(t *testing.T) {
 			history: []release{a, b, {spec: "image: b" + restart}},
 			world:   world{spec: "image: b, paused: true", applied: "image: b", edited: "image: b" + restart},
 			want:    "restores 1",
+		},
+		{
+			name:    "a variable that was removed by hand under a pause leaves the spec",
+			history: []release{a, {spec: "image: b" + variable}, b},
+			world:   world{spec: "image: b, paused: true" + variable, applied: "image: b" + variable, edited: "image: b"},
+			want:    "restores 3",
+		},
+		{
+			name:    "that variable also leaves the spec behind a changed count",
+			history: []release{a, {spec: "image: b" + variable}, b},
+			world: world{
+				spec:    "image: b, replicas: 2, paused: true" + variable,
+				applied: "image: b, replicas: 2" + variable,
+				edited:  "image: b, replicas: 4",
+			},
+			want: "restores 3",
+		},
+		{
+			name:    "without a pause, a release that only removed a variable gives two choices",
+			history: []release{{spec: "image: b" + variable}, b},
+			world:   world{spec: "image: b, replicas: 2" + variable, applied: "image: b, replicas: 2", edited: "image: b, replicas: 4"},
+			want:    "offers the spec's 1 and the running 2",
 		},
 
 		// The default.

@@ -117,8 +117,13 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, o Options) (*P
 	readSchema := sync.OnceValues(func() (*crd.Schema, error) { return crd.Read(c) })
 	r := &request{state: s, child: child, readSchema: readSchema, target: o.Target, isManual: o.IsManual}
 	p, err := r.planFor(o.Revision)
-	if err != nil || len(p.Steps) == 0 {
+	switch {
+	case err != nil:
 		return p, err
+	case p.Running != nil:
+		return p, p.checkReferencesOfChoices(ctx, c)
+	case len(p.Steps) == 0:
+		return p, nil
 	}
 	if err := r.checkReferences(ctx, c, p, o.Revision != 0); err != nil {
 		return nil, err

@@ -95,9 +95,27 @@ func (r *request) checkReferences(ctx context.Context, c client.Reader, p *Plan,
 			"Create them, or choose a revision with --to-revision. List the revisions:\n  %s",
 			r.state.App.Name, p.number, missing, HistoryCommand(r.target, r.state.App.Name))
 	default:
-		p.warn("the pods of revision %d cannot start without these missing objects: %s", p.number, missing)
+		p.warnOfMissing(p.number, missing)
 		return nil
 	}
+}
+
+// checkReferencesOfChoices warns if the spec's release or the running one needs a missing object.
+func (p *Plan) checkReferencesOfChoices(ctx context.Context, c client.Reader) error {
+	for _, choice := range []*Plan{p, p.Running} {
+		missing, err := choice.missingReferences(ctx, c)
+		if err != nil {
+			return err
+		}
+		if missing != "" {
+			p.warnOfMissing(choice.number, missing)
+		}
+	}
+	return nil
+}
+
+func (p *Plan) warnOfMissing(number int64, objects string) {
+	p.warn("the pods of revision %d cannot start without these missing objects: %s", number, objects)
 }
 
 // references collects distinct references, in the order of their first use.
