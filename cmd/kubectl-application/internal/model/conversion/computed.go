@@ -33,6 +33,8 @@ type computedKey struct {
 	// field is the field of the spec above which the note is printed.
 	field  string
 	onPods bool
+	// isSelected is set for a label of the pods that the Service selects.
+	isSelected bool
 }
 
 // computedNotes returns a note for each label and annotation that a tool usually computes for each release. The
@@ -74,9 +76,15 @@ func (c *converter) computedNotes(app *v1alpha1.Application) []Note {
 	}
 	notes := make([]Note, 0, len(found))
 	for _, name := range slices.Sorted(maps.Keys(found)) {
-		notes = append(notes, Note{Field: found[name].field, Text: found[name].describe()})
+		k := found[name]
+		k.isSelected = k.onPods && k.noun == "label" && c.serviceSelects(k.key)
+		notes = append(notes, Note{Field: k.field, Text: k.describe()})
 	}
 	return notes
+}
+
+func (c *converter) serviceSelects(label string) bool {
+	return c.service != nil && ownership.ValueAt(c.service.Object, fieldpath.MakePathOrDie("spec", "selector", label)) != nil
 }
 
 // generatedNameNotes returns a note for each ConfigMap and Secret whose name kustomize has generated. The Application has to keep
@@ -107,6 +115,9 @@ func (k *computedKey) describe() string {
 	}
 	text := "The " + k.noun + " " + k.key + " of " + holders + " is usually computed for each release, but is now a fixed value"
 	switch {
+	case k.isSelected:
+		return text + ". The Service selects it, and would lose its pods if only the label changed. First remove the label from the " +
+			"Service's selector, unless it keeps other pods out: in that case, always change both together."
 	case k.onPods && checksumKey.MatchString(k.key):
 		return text + ", so a change of the configuration no longer replaces the pods. Compute it in the template of this file, " +
 			"or use generated ConfigMap and Secret names, or Reloader."

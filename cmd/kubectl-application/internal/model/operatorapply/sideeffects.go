@@ -1,18 +1,24 @@
 package operatorapply
 
 import (
+	"errors"
+	"fmt"
+	"maps"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -29,7 +35,7 @@ type SideEffects struct {
 	// Moved lists the ports of the Service that would get another number. Retargeted lists those that could not reach the old and
 	// the new pods together.
 	Moved, Retargeted []ChangedPort
-	// Warnings are sentences about references to ports that the pods would lack, and about lost values of other managers.
+	// Warnings are sentences about references to ports or labels that the pods would lack, and about lost values of other managers.
 	Warnings []string
 }
 
@@ -67,10 +73,42 @@ func SideEffectsOf(outcomes []*Outcome, budgets []state.Budget, listServices fun
 		}
 	}
 	effects.Overlap = state.FindOverlap(budgets, deployment, nil)
-	if deployment != nil {
-		err = effects.addPorts(pods, ports, deployment, listServices)
+	if deployment == nil {
+		return effects, nil
 	}
+	for _, o := range outcomes {
+		if err := effects.addDeselected(pods, o, deployment); err != nil {
+			return SideEffects{}, err
+		}
+	}
+	err = effects.addPorts(pods, ports, deployment, listServices)
 	return effects, err
+}
+
+// addDeselected adds a warning if an outcome is a Service that would not select the next pods, unless the same selector misses
+// the pods already.
+func (e *SideEffects) addDeselected(pods, o *Outcome, next *appsv1.Deployment) error {
+	if o.Child.Object != appobject.Service || o.After == nil {
+		return nil
+	}
+	before, beforeErr := typed[corev1.Service](o.Before)
+	after, afterErr := typed[corev1.Service](o.After)
+	running, runningErr := typed[appsv1.Deployment](pods.Before)
+	if err := errors.Join(beforeErr, afterErr, runningErr); err != nil {
+		return err
+	}
+	if len(after.Spec.Selector) == 0 || reach.Selects(&after.Spec, &next.Spec.Template) {
+		return nil
+	}
+	keepsSelector := before != nil && maps.Equal(before.Spec.Selector, after.Spec.Selector)
+	selectsRunningPods := running != nil && reach.Selects(&after.Spec, &running.Spec.Template)
+	if keepsSelector && !selectsRunningPods {
+		return nil
+	}
+	e.Warnings = append(e.Warnings, fmt.Sprintf(
+		"%s would select none of the Application's pods, because their labels would not match %s: correct the labels or that selector",
+		o.Child.Reference(), labels.Set(after.Spec.Selector)))
+	return nil
 }
 
 // addRemoved adds a warning if a child would lose values of other managers.
