@@ -29,6 +29,8 @@ type state struct {
 	command string
 	// hint has the warnings about the spec, such as a port name that no container has.
 	hint string
+	// outage says that the Service misses the pods, without a remedy. Only the condition Reachable can have it.
+	outage string
 	// stalled is set if progress requires an action of a user or another manager.
 	stalled bool
 }

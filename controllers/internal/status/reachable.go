@@ -31,17 +31,17 @@ func reachableState(pods, ports *outcome.Result) state {
 	}
 
 	// During a rollout, the Service has to reach the pods that are available, which may be only the old ones.
-	if reason, message := missedBy(service, &deployment.Spec.Template); reason != "" {
+	if missed := missedBy(service, &deployment.Spec.Template); missed != nil {
 		if pods.OldPods == nil && ports.Bridged {
 			return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,
 				message: ports.Describe() + " does not reach the new pods yet, and the old ones are unknown"}
 		}
-		if ofOld, _ := missedBy(service, cmp.Or(pods.OldPods, &deployment.Spec.Template)); ofOld != "" {
-			return is(reason, message)
+		if pods.OldPods == nil || missedBy(service, pods.OldPods) != nil {
+			return missed.stateOf(ports)
 		}
 	} else if pods.OldPods != nil {
-		if reason, message := missedWhileOld(service, pods.OldPods); reason != "" {
-			return is(reason, message)
+		if missed := missedWhileOld(service, pods.OldPods); missed != nil {
+			return missed.stateOf(ports)
 		}
 	}
 	if addressOf(service) == "" {
@@ -53,30 +53,54 @@ func reachableState(pods, ports *outcome.Result) state {
 
 const isMissing = "does not exist, or does not belong to this Application: the condition Synced says why"
 
-// missedBy returns the reason and message if a Service does not reach the pods of a template, and empty strings otherwise.
-func missedBy(service *corev1.Service, pods *corev1.PodTemplateSpec) (reason, message string) {
+// outage says why a Service misses the pods. The finding is a sentence without its subject, and the remedy may be empty.
+type outage struct{ reason, finding, remedy string }
+
+func (o *outage) stateOf(service *outcome.Result) state {
+	finding := service.Describe() + " " + o.finding
+	s := state{status: falseStatus, reason: o.reason, message: finding, outage: finding}
+	if o.remedy != "" {
+		s.message += ": " + o.remedy
+	}
+	return s
+}
+
+// missedBy returns nil if a Service reaches the pods of a template.
+func missedBy(service *corev1.Service, pods *corev1.PodTemplateSpec) *outage {
 	if !reach.Selects(&service.Spec, pods) {
-		return v1alpha1.ReasonSelectorMismatch, "selects none of this Application's pods: restore its selector, in spec.service or with kubectl application take"
+		return &outage{
+			reason:  v1alpha1.ReasonSelectorMismatch,
+			finding: "selects none of this Application's pods",
+			remedy:  "restore its selector, in spec.service or with kubectl application take",
+		}
 	}
 	if ports := reach.WithoutTarget(&service.Spec, pods); len(ports) > 0 {
-		return v1alpha1.ReasonPortWithoutTarget,
-			fmt.Sprintf("reaches no pod on port %d, because no container has a port named %s: correct its targetPort, or name the container's port",
-				ports[0].Port, displayPath(ports[0].TargetPort.StrVal))
+		return &outage{
+			reason: v1alpha1.ReasonPortWithoutTarget,
+			finding: fmt.Sprintf("reaches no pod on port %d, because no container has a port named %s",
+				ports[0].Port, displayPath(ports[0].TargetPort.StrVal)),
+			remedy: "correct its targetPort, or name the container's port",
+		}
 	}
-	return "", ""
+	return nil
 }
 
 // missedWhileOld is like missedBy, for a Service that matches the new pods while only the old ones are available.
-func missedWhileOld(service *corev1.Service, old *corev1.PodTemplateSpec) (reason, message string) {
+func missedWhileOld(service *corev1.Service, old *corev1.PodTemplateSpec) *outage {
 	if !reach.Selects(&service.Spec, old) {
-		return v1alpha1.ReasonSelectorMismatch, "reaches no pod until a new one is available, because it does not select the old pods"
+		return &outage{
+			reason:  v1alpha1.ReasonSelectorMismatch,
+			finding: "reaches no pod until a new one is available, because it does not select the old pods",
+		}
 	}
 	if ports := reach.WithoutTarget(&service.Spec, old); len(ports) > 0 {
-		return v1alpha1.ReasonPortWithoutTarget,
-			fmt.Sprintf("reaches no pod on port %d until a new one is available, because the old pods have no port named %s",
-				ports[0].Port, displayPath(ports[0].TargetPort.StrVal))
+		return &outage{
+			reason: v1alpha1.ReasonPortWithoutTarget,
+			finding: fmt.Sprintf("reaches no pod on port %d until a new one is available, because the old pods have no port named %s",
+				ports[0].Port, displayPath(ports[0].TargetPort.StrVal)),
+		}
 	}
-	return "", ""
+	return nil
 }
 
 // resultOf returns the result of the child with a kind and a name. It is empty if there is none.

@@ -79,7 +79,6 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 	if sync.isTrue() && !sync.stalled {
 		message = sentences(message, hotfixWarning(app, children))
 	}
-	status.Message = state{message: message, command: ready.command}.render(maxMessage)
 
 	// Stalled is present only while it is true, and Reachable only with a Service.
 	status.Conditions = []metav1.Condition{
@@ -96,10 +95,15 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 			reachable = optional.unreachable
 		}
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
-		if ready.isTrue() && !reachable.isTrue() {
-			status.Message = printable.Line(sentences(reachable.message, message), maxMessage)
+		hasConflict := status.ConflictCount > 0 || sync.reason == v1alpha1.ReasonFieldConflict
+		switch {
+		case ready.isTrue() && !reachable.isTrue():
+			message = sentences(reachable.message, message)
+		case hasConflict && reachable.outage != "": // only the conflict's remedy takes Git and the other manager into account
+			message = sentences(reachable.outage, message)
 		}
 	}
+	status.Message = state{message: message, command: ready.command}.render(maxMessage)
 	return status
 }
 

@@ -29,6 +29,8 @@ type Claims struct {
 	// IsInteractive is set if the request prompts for each field. These prompts replace the confirmation, unless the
 	// plan also unblocks spec edits that a conflict has held back.
 	IsInteractive bool
+	// MayKeepValues is set if the request can keep a live value, and with it an outage of the Service.
+	MayKeepValues bool
 
 	writer  *Writer
 	request claims.Request
@@ -83,7 +85,15 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 
 // read plans the request for one Application, and checks the manager that --manager names.
 func (c *Claims) read(ctx context.Context, name string) (*claims.Plan, error) {
-	plan, err := c.request.Read(ctx, c.writer.client, name)
+	s, err := state.Read(ctx, c.writer.client, name)
+	if err != nil {
+		return nil, err
+	}
+	// The warning precedes the plan, because planning can ask questions.
+	if outage := s.ServiceOutage(); c.MayKeepValues && outage != "" {
+		c.writer.warn("%s", outage)
+	}
+	plan, err := c.request.Plan(ctx, c.writer.client, s)
 	if err != nil {
 		return nil, err
 	}

@@ -79,5 +79,7 @@ func (o *options) run(ctx context.Context, name string) error {
 	}
 	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
 	request := claims.Request{Selection: selection, Changes: plan, CopiesValues: !o.unset}
-	return write.New(o.factory, c, o.WriteOptions).Claims(request, view).Run(ctx, name)
+	keep := write.New(o.factory, c, o.WriteOptions).Claims(request, view)
+	keep.MayKeepValues = true
+	return keep.Run(ctx, name)
 }

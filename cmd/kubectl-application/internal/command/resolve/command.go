@@ -52,6 +52,7 @@ func (o *options) run(ctx context.Context, name string) error {
 	request := claims.Request{Selection: &children.Selection{}, Changes: (&decisions{options: o}).plan}
 	resolve := write.New(o.factory, c, o.WriteOptions).Claims(request, claimview.Printer{Factory: o.factory, Redact: o.redact})
 	resolve.IsInteractive = true
+	resolve.MayKeepValues = true
 	err = resolve.Run(ctx, name)
 	if !errors.Is(err, errUnanswered) && !errors.Is(err, write.ErrCancelled) {
 		return err
