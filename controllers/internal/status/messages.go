@@ -22,18 +22,19 @@ const (
 	maxListedFields = 8
 )
 
-// conflictMessage describes the conflicts that block a child: their effect, the fields with their managers, the warning about Git,
-// and the remedy. The warning precedes the remedy, so that no truncated Event advises an edit without it.
+// conflictMessage describes the conflicts that block a child: their effect, the fields with their managers, the warnings,
+// and the remedy. The warnings precede the remedy, so that no truncated Event advises an edit without them.
 // The pods' cause and the command follow once for all children, in withPodFailure and render.
 func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, aboutGit string) string {
 	effect := conflictEffect(result)
+	warnings := sentences(aboutGit, mixedReleaseWarning(app, result))
 	if areOneTime(result.Conflicts) {
 		fields := listConflicts(result.Intent, withWholePorts(sources, result))
-		return sentences(effect+": "+fields, aboutGit, hotfixAdvice(app, sources, result))
+		return sentences(effect+": "+fields, warnings, hotfixAdvice(app, sources, result))
 	}
 	effect += " by a conflict with the spec of Application " + app.Name
 	fields := listConflicts(result.Intent, result.Conflicts)
-	return sentences(effect+": "+fields, aboutGit, advice(app, sources, result, ownership.GroupByField(result.Conflicts)))
+	return sentences(effect+": "+fields, warnings, advice(app, sources, result, ownership.GroupByField(result.Conflicts)))
 }
 
 // withPodFailure adds the cause of unavailable pods to a message. A blocked update comes first, since it may be the fix.

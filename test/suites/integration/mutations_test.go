@@ -225,6 +225,10 @@ var _ = Describe("The values that admission has set in a pod template", func() {
 				expectImage(prefix+name, "registry.example/web:2@sha256:b")
 			}
 		}
+
+		By("not mistaking the removed limit for a pending release after a hotfix")
+		kubectl(ctx, "set", "image", "deployment/up-delay", "app=registry.example/web:fix")
+		Eventually(ctx, applicationNamed("up-delay")).Should(haveCondition("Synced", "False", "FieldConflict", Not(ContainSubstring("also deploys"))))
 	})
 
 	It("hide no release and no other client's change, whether or not the operator runs", func(ctx SpecContext) {

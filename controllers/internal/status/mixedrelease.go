@@ -1,0 +1,56 @@
+package status
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+var podTemplatePath = fieldpath.MakePathOrDie("spec", "template")
+
+// mixedReleaseWarning returns a sentence if copying a hotfix into the spec would combine it with other fields of the spec's release.
+// Example: a bad release adds args, and kubectl rollout undo removes them. Only the image conflicts, and would start with those args.
+func mixedReleaseWarning(app *v1alpha1.Application, result *outcome.Result) string {
+	isHotfixOfPods := func(c ownership.Conflict) bool {
+		return c.Owner().IsOneTime() && managedfields.IsWithin(c.Path, podTemplatePath)
+	}
+	if !slices.ContainsFunc(result.Conflicts, isHotfixOfPods) || !lacksOtherPodFields(result) {
+		return ""
+	}
+	remedy := "use kubectl application rollback or apply the earlier file"
+	if isSyncedFromGit(app) {
+		remedy = "revert all of it in Git"
+	}
+	return "Ending the conflict also deploys the spec's other pod fields that the Deployment lacks, so if the spec's release is bad, " + remedy
+}
+
+// lacksOtherPodFields reports whether the spec has pod fields that neither conflict nor are in the live template.
+func lacksOtherPodFields(result *outcome.Result) bool {
+	if result.Intent == nil || result.Live == nil {
+		return false
+	}
+	difference, err := result.Intent.Compare(result.Live) // a memoized reconcile leaves result.Difference empty
+	if err != nil || difference.Untracked {
+		return false
+	}
+
+	// A field that admission has changed or removed is still the operator's, and so is not Missing.
+	lacking := result.Intent.WithoutDefaults(difference.Changed.Intersection(difference.Missing))
+	conflicting := fieldpath.NewSet()
+	for _, c := range result.Conflicts {
+		conflicting.Insert(c.Path)
+		conflicting.Insert(c.AgainstPath)
+	}
+	for _, path := range managedfields.LeavesWithin(lacking.RecursiveDifference(conflicting), podTemplatePath) {
+		value, _ := result.Intent.Value(path)
+		if fields, isObject := value.(map[string]any); !isObject || len(fields) > 0 { // an empty struct alone replaces no pod
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,57 @@
+package plugin
+
+import (
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+)
+
+var _ = Describe("After a bad release has added a pod field,", withControllers, func() {
+	const warning = "Ending the conflict also deploys the spec's other pod fields"
+
+	BeforeEach(func(ctx SpecContext) { releaseWorkingRevision(ctx, "{image: 'a:1', replicas: 1}") })
+
+	It("the conflict of an undo warns of that field, and the advised rollback restores the whole template", func(ctx SpecContext) {
+		template := theDeployment(ctx).Spec.Template
+		releaseWorkingRevision(ctx, "{image: 'a:2', replicas: 1, args: [new]}")
+		mustKubectl(ctx, "rollout", "undo", "deployment/web")
+		mustKubectl(ctx, "rollout", "status", "deployment/web")
+		Eventually(ctx, syncedMessage).Should(MatchRegexp(warning + ".*is bad, use kubectl application rollback"))
+
+		By("advising a revert under Flux, in a reconcile that finds the Deployment unchanged")
+		mustKubectl(ctx, "label", "appl/web", "kustomize.toolkit.fluxcd.io/name=shop")
+		Eventually(ctx, syncedMessage).Should(And(MatchRegexp(warning+".*revert all of it in Git"), Not(ContainSubstring("rollback"))))
+		mustKubectl(ctx, "label", "appl/web", "kustomize.toolkit.fluxcd.io/name-")
+
+		By("following the printed commands")
+		restored := pasteWithInput(ctx, commandsIn(plugin(ctx, "rollback", "web", "--yes").stderr)[0], "y\n")
+		for _, command := range commandsIn(restored.stdout) {
+			Expect(pasteWithInput(ctx, command, "y\n").code).To(BeZero())
+		}
+		Expect(theDeployment(ctx).Spec.Template).To(BeComparableTo(template))
+		expectNextRelease(ctx, "replicas: 1")
+	})
+
+	DescribeTable("a conflict has no such warning", func(ctx SpecContext, fields, patch string) {
+		givenSynced(ctx, "{image: 'a:2', replicas: 1, "+fields+"}")
+		mustKubectl(ctx, "patch", "deployment/web", "--type=json", "--patch=[{op: replace, path: /spec/template/spec/containers/0/"+patch+"}]")
+		awaitConflicts(ctx)
+		Expect(syncedMessage(ctx)).NotTo(ContainSubstring(warning))
+	},
+		Entry("if the pods have that field", "args: [new]", "image, value: 'a:fix'"),
+		Entry("for a renumbered port", "port: 80", "ports/0/containerPort, value: 81"),
+		Entry("for another handler of a probe", "livenessProbe: {tcpSocket: {port: 80}}", "livenessProbe, value: {exec: {command: [ok]}}"),
+	)
+
+	It("a rollback under a pause does not bring back a variable that was removed by hand", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'a:2', replicas: 1, env: [{name: HARMFUL, value: x}]}")
+		givenHandled(ctx, "{image: 'a:2', replicas: 1, env: [{name: HARMFUL, value: x}], paused: true}")
+		mustKubectl(ctx, "set", "env", "deployment/web", "HARMFUL-")
+		mustKubectl(ctx, "rollout", "status", "deployment/web")
+		Eventually(ctx, synced).Should(BeEquivalentTo("False"))
+		template := theDeployment(ctx).Spec.Template
+
+		Expect(paste(ctx, commandsIn(succeeds(ctx, "rollback", "web", "--yes"))[0]).code).To(BeZero())
+		awaitRollout(ctx)
+		Expect(theDeployment(ctx).Spec.Template).To(BeComparableTo(template))
+	})
+})
