@@ -266,3 +266,32 @@ var _ = DescribeTable("take --remove removes a ServiceAccount that kubectl has s
 	Entry("serviceAccountName", "serviceAccountName"),
 	Entry("serviceAccount", "serviceAccount"),
 )
+
+var _ = Describe("After kubectl set serviceaccount,", func() {
+	const alias = ".spec.template.spec.serviceAccount"
+
+	BeforeEach(func(ctx SpecContext) {
+		givenSynced(ctx, "{image: a:1, serviceAccountName: shop}")
+		mustKubectl(ctx, "set", "serviceaccount", "deployment/web", "debug")
+		awaitConflicts(ctx)
+	})
+
+	DescribeTable("a release can withdraw the account once the conflict has ended", func(ctx SpecContext, verb, selection string) {
+		succeeds(ctx, verb, "web", selection, "--yes")
+		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+		expectNextRelease(ctx, "")
+		Expect(theDeployment(ctx).Spec.Template.Spec.ServiceAccountName).To(BeEmpty())
+	},
+		Entry("by take --all", "take", "--all"),
+		Entry("by take --field", "take", "--field="+alias+"Name"),
+		Entry("by keep", "keep", "--all"),
+	)
+
+	It("take leaves the claim of a controller that owns only the account's deprecated field", func(ctx SpecContext) {
+		Expect(env.ApplyYAML(ctx, "identity", namespace,
+			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {serviceAccount: debug}}}}")).To(Succeed())
+		givenHandled(ctx, "{image: a:1, serviceAccountName: shop, paused: true}")
+		succeeds(ctx, "take", "web", "--field="+alias+"Name", "--yes")
+		Expect(ownersOf(theDeployment(ctx), alias)).To(ConsistOf(ContainSubstring("identity")))
+	})
+})

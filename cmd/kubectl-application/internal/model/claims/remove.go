@@ -65,12 +65,6 @@ func remove(child *children.Child, fields []string) (*Change, error) {
 	return finishRewrite(VerbTake, child, rewrite, changes)
 }
 
-// accountFields can only be removed together, because the API server restores each from the other.
-var accountFields = []fieldpath.Path{
-	fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName"),
-	fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount"),
-}
-
 func pathsToRemove(child *children.Child, fields []string) (paths []fieldpath.Path, err error) {
 	for _, text := range fields {
 		path, err := parseField(child, text)
@@ -79,9 +73,9 @@ func pathsToRemove(child *children.Child, fields []string) (paths []fieldpath.Pa
 		}
 		paths = append(paths, path)
 	}
-	isAccount := func(path fieldpath.Path) bool { return slices.ContainsFunc(accountFields, path.Equals) }
+	isAccount := func(path fieldpath.Path) bool { return slices.ContainsFunc(children.AccountFields, path.Equals) }
 	if slices.ContainsFunc(paths, isAccount) {
-		paths = append(slices.DeleteFunc(paths, isAccount), accountFields...)
+		paths = append(slices.DeleteFunc(paths, isAccount), children.AccountFields...)
 	}
 	return paths, nil
 }

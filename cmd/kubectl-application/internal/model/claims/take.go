@@ -226,7 +226,7 @@ func (t *taker) claimForRemoval(path fieldpath.Path, from func(managedfields.Man
 
 func (t *taker) drop(path fieldpath.Path, from func(managedfields.Manager) bool) {
 	t.dropped.Insert(path)
-	t.note(path, t.rewrite.Drop(fieldpath.NewSet(path), from))
+	t.note(path, children.DropClaims(t.rewrite, fieldpath.NewSet(path), from))
 }
 
 // note records that managers lose a field. If the field is recorded already, the managers recorded first are kept.

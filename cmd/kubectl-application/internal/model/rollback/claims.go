@@ -65,7 +65,7 @@ func (p *Plan) DropOneTimeClaims(live *unstructured.Unstructured) (*ownership.Re
 	rewrite, err := ownership.NewRewrite(live)
 	if err == nil {
 		owned := managedfields.Recorded(live).Fields(managedfields.Applier(v1alpha1.FieldManager))
-		rewrite.Drop(p.changed.Intersection(owned), managedfields.Manager.IsStandardKubectl)
+		children.DropClaims(rewrite, p.changed.Intersection(owned), managedfields.Manager.IsStandardKubectl)
 	}
 	return rewrite, err
 }
