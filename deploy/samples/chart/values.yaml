@@ -4,7 +4,7 @@ application: {}
 # The Application's name, which is also that of its Deployment. Default: the name of the release.
 applicationName: ""
 
-# These replace the parts of application.image.
+# These replace the parts of application.image, also in the other containers that have exactly that image.
 image:
   repository: ""
   # A tag, or a digest such as sha256:0123…. Quote a number in a file: YAML reads 1.10 as 1.1, and 2.0 as 2.

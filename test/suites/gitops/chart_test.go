@@ -73,6 +73,29 @@ func TestExampleChartBuildsTheImageFromItsValues(t *testing.T) {
 	}
 }
 
+func TestExampleChartReleasesEachContainerThatHasTheImportedImage(t *testing.T) {
+	const others = "{name: same, image: 'IMAGE'}, {name: pinned, image: 'shop:1@" + digest + "'}, {name: other, image: 'shop:10'}"
+	for name, fields := range map[string]string{
+		"init containers":                         "initContainers: [" + others + "]",
+		"containers of a partial Deployment":      "deployment: {spec: {template: {spec: {containers: [{name: app, tty: true}, " + others + "]}}}}",
+		"init containers of a partial Deployment": "deployment: {spec: {template: {spec: {initContainers: [" + others + "]}}}}",
+		"a partial Deployment without pods":       "deployment: {spec: {paused: true}}",
+		"null values":                             "deployment: null, initContainers: null",
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			specWith := func(image string) string { return strings.ReplaceAll("{image: 'IMAGE', "+fields+"}", "IMAGE", image) }
+			example := loadExample(g)
+			example.Values = nil
+			given := valuesOf(g, "application: "+specWith("shop:1"), "image.tag=2")
+			values, err := util.ToRenderValues(example, given, common.ReleaseOptions{Name: "web"}, nil)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(engine.Render(example, values)).To(ConsistOf(MatchYAML(
+				"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web}, spec: " + specWith("shop:2") + "}")))
+		})
+	}
+}
+
 // teamChart returns a chart with these templates, whose selectors depend on the release and whose image is a value.
 func (j *journey) teamChart(defaults string, templates ...string) *chart.Chart {
 	parameters := strings.NewReplacer("{app: web}", "{app: {{ .Release.Name }} }", "shop:1", "{{ .Values.image.repository }}:{{ .Values.image.tag }}")

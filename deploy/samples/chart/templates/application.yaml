@@ -60,6 +60,16 @@
     {{- $version = print (regexReplaceAll "@.*" $version "") "@" . }}
   {{- end }}
   {{- $_ := set $spec "image" (print $repository $version) }}
+
+  {{- /* A container with exactly the imported image, such as a migration or a worker, belongs to the same release. */}}
+  {{- $pod := ((($spec.deployment).spec).template).spec | default dict }}
+  {{- range list $spec.initContainers $pod.initContainers $pod.containers | compact }}
+    {{- range compact . }}
+      {{- if and $imported (eq (toString .image) $imported) }}
+        {{- $_ := set . "image" $spec.image }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata:
