@@ -82,10 +82,22 @@ var _ = Describe("A rollback by hand", withControllers, func() {
 		mustKubectl(ctx, "rollout", "pause", "deployment/web")
 		awaitReplicaSet(ctx)
 		Expect(nextCommand(ctx)).To(HavePrefix("kubectl describe pod"))
+		waited := plugin(ctx, "wait", "web").stderr
+		Expect(waited).To(ContainSubstring("resuming it rolls out image " + unpullableImage))
+		Expect(commandsIn(waited)).To(ConsistOf(HavePrefix("kubectl application status")))
 		mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG=1")
 		Eventually(ctx, theDeployment).Should(HaveField("Status.ObservedGeneration", theDeployment(ctx).Generation))
 		Expect(nextCommand(ctx)).To(HavePrefix("kubectl describe pod"))
 		succeeds(ctx, "rollback", "web", "--yes")
 		Eventually(ctx, nextCommand).Should(HavePrefix("kubectl rollout resume"))
+		Expect(statusText(ctx)).To(ContainSubstring("resume the paused rollout of image a:1"))
+	})
+
+	It("is not needed before wait advises resuming a corrected nodeSelector", func(ctx SpecContext) {
+		releaseRevision(ctx, "{image: a:2, replicas: 2, nodeSelector: {pool: missing}}")
+		mustKubectl(ctx, "rollout", "pause", "deployment/web")
+		givenSynced(ctx, "{image: a:2, replicas: 2}")
+		Expect(pasteOnlyCommand(ctx, plugin(ctx, "wait", "web").stderr).stdout).To(ContainSubstring("resumed"))
+		awaitRollout(ctx)
 	})
 })

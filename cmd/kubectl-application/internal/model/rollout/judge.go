@@ -233,8 +233,7 @@ func obstacle(r Release, o observation) Verdict {
 		return fail(fmt.Sprintf("the image is yielded to %s, so Deployment %s %s (--allow-yielded accepts that)", o.imageOwners, app.Name, liveImage(o)),
 			"application", "take", app.Name, "--field="+desired.ImagePath(app).String())
 	case o.deployment != nil && podhealth.RolloutOf(o.deployment).Paused:
-		message := fmt.Sprintf("the rollout of Deployment %s is paused", app.Name)
-		return Verdict{Outcome: Failed, Message: message, Next: ResumeDeployment(app.Name, o.deployment), isPaused: true}
+		return judgePause(o)
 	case isStalled && !deadlinePredatesGeneration(o):
 		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + stalled.Message, isAboutPods: true}
 	}

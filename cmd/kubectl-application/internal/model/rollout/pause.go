@@ -10,9 +10,26 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
+
+// judgePause returns the verdict on a paused rollout.
+func judgePause(o observation) Verdict {
+	message := fmt.Sprintf("the rollout of Deployment %s is paused, and resuming it rolls out image %s",
+		o.app.Name, revision.ImageOf(o.app, &o.deployment.Spec.Template))
+	return Verdict{Outcome: Failed, Message: message, Next: nextForPause(o), isPaused: true}
+}
+
+// nextForPause returns the command that resumes the Deployment. It returns nil, which suggests the status command, if the pause may be
+// holding back a bad release. Without updated pods, the unavailable ones belong to an earlier template.
+func nextForPause(o observation) []string {
+	if status := &o.deployment.Status; status.UnavailableReplicas > 0 && status.UpdatedReplicas > 0 {
+		return nil
+	}
+	return ResumeDeployment(o.app.Name, o.deployment)
+}
 
 // awaitResume postpones the failure of a rollout while another tool has paused the Deployment. A tool such as Reloader
 // ends its pause by itself, and the release would then go out unwatched. A pause by the spec or by kubectl needs a user.
@@ -34,8 +51,9 @@ func (t *Tracker) awaitResume(v Verdict, o observation) Verdict {
 	// The progress deadline begins again after the pause, as it does in the Deployment controller.
 	t.advance = advance{}
 	names := cmp.Or(words.Managers(managers), "an unknown manager")
-	message := fmt.Sprintf("Deployment %s is paused by %s: waiting until it is resumed", o.app.Name, names)
-	return Verdict{Message: message, Next: ResumeDeployment(o.app.Name, o.deployment)}
+	message := fmt.Sprintf("Deployment %s is paused by %s: waiting until it is resumed, which rolls out image %s",
+		o.app.Name, names, revision.ImageOf(o.app, &o.deployment.Spec.Template))
+	return Verdict{Message: message, Next: nextForPause(o)}
 }
 
 // ResumeApplication returns the kubectl arguments that unpause an Application.

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
@@ -18,10 +19,11 @@ import (
 var pausedPath = fieldpath.MakePathOrDie("spec", "paused")
 
 func nextForPause(s *state.State, do func(why string, args ...string) *Next) *Next {
+	image := printable.Text(revision.ImageOf(s.App, &s.Deployment.Spec.Template))
 	if isPausedBySpec(s) {
-		return do("remove the pause from spec.deployment, to resume the rollout", "edit", spec.Reference(s.App.Name))
+		return do("remove the pause from spec.deployment, to resume the rollout of image "+image, "edit", spec.Reference(s.App.Name))
 	}
-	return do("resume the paused rollout", "rollout", "resume", "deployment/"+s.App.Name)
+	return do("resume the paused rollout of image "+image, "rollout", "resume", "deployment/"+s.App.Name)
 }
 
 // isPausedBySpec reports whether the Application's spec pauses the Deployment, in which case the operator would undo a
