@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// envOlderOperator is the environment variable for the path of the operator binary of release v0.1.0-alpha.2. A checkout may
+// envOlderOperator is the environment variable for the path of the operator binary of an earlier release. A checkout may
 // lack the Git history to build that binary, so by default the tests simulate it.
 const envOlderOperator = "OLDER_OPERATOR"
 
@@ -52,6 +52,42 @@ var _ = Describe("After a downgrade to an operator without optional children,", 
 		Eventually(existingChildren).WithContext(ctx).WithArguments(plain.namespace).Should(ConsistOf(BeAssignableToTypeOf(&appsv1.Deployment{})))
 		Expect(existingChildren(ctx, documented.namespace)).To(And(HaveLen(4), HaveEach(unowned)))
 	})
+})
+
+var _ = It("A downgrade to v0.1.0-alpha.13 keeps a held-back Service on its pods, and ends no deliberate pause", func(ctx SpecContext) {
+	start(ctx, harness.Options{Controllers: true})
+	Expect(env.StartOperator(ctx)).To(Succeed())
+	t := newTerminal(ctx, nil)
+	run := func(script string) { t.expect(ctx, command{script: script}) }
+	steps := documentedCommands("Going back to v0.1.0-alpha.13")
+	spec := specFields{"port": encode(8080), "servicePort": encode(80), "expose": encode("ClusterIP"), "targetPortsByNumber": encode(true)}
+	for _, name := range []string{"healthy", "blocked", "paused"} {
+		Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, name, spec.withImage("web:1")))).To(Succeed())
+	}
+	eventuallyAll(ctx, "every Application should be ready", (*workload).isReady)
+	run(`kubectl set image deployment/blocked app=web:fix`)
+	run(`kubectl patch appl/blocked --type=merge --patch='spec: {port: 9090}'`)
+	run(`kubectl patch appl/paused --type=merge --patch='spec: {port: 9090, paused: true}'`)
+	run(`kubectl wait appl/blocked appl/paused --for=condition=Synced=false`)
+
+	run(steps[0])
+	Expect(pausedApplications(ctx)).To(ConsistOf("blocked", "paused"))
+	Expect(env.StopOperator()).To(Succeed())
+	if older := os.Getenv(envOlderOperator); older != "" {
+		env.UseBinary(older)
+	}
+	Expect(env.StartOperator(ctx)).To(Succeed())
+	run(`kubectl patch appl/blocked --type=merge --patch='spec: {image: "web:fix"}'`)
+	run(`kubectl wait appl/blocked --for=condition=Synced=false`)
+	run(`await service/blocked '.spec.ports[0].targetPort' 8080`)
+
+	By("upgrading again, and resuming")
+	Expect(env.StopOperator()).To(Succeed())
+	Expect(env.UseReleaseBuild(ctx, true)).To(Succeed())
+	Expect(env.StartOperator(ctx)).To(Succeed())
+	run(steps[1])
+	Expect(pausedApplications(ctx)).To(ConsistOf("paused"))
+	run(`await service/blocked '.spec.ports[0].targetPort' 9090`)
 })
 
 // documentedDeletion returns the command with which the changelog's steps for a downgrade delete an Application.
