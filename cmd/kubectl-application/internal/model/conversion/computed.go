@@ -117,7 +117,7 @@ func (k *computedKey) describe() string {
 	switch {
 	case k.isSelected:
 		return text + ". The Service selects it, and would lose its pods if only the label changed. First remove the label from the " +
-			"Service's selector, unless it keeps other pods out: in that case, always change both together."
+			"Service's selector in this file, unless it keeps other pods out: in that case, always change both together."
 	case k.onPods && checksumKey.MatchString(k.key):
 		return text + ", so a change of the configuration no longer replaces the pods. Compute it in the template of this file, " +
 			"or use generated ConfigMap and Secret names, or Reloader."

@@ -35,7 +35,7 @@ type trafficError struct {
 func (e *trafficError) Error() string {
 	finding := e.field.name + " " + e.cause + ", so the Service would lose its pods. "
 	if e.field.isInSpec {
-		return finding + "Apply the file of that release instead, which restores the Service too. Without that file, first " + e.remedy
+		return finding + "Apply the file of that release instead, which restores the Service too. Without that file, first edit spec.service: " + e.remedy
 	}
 	return finding + "First " + e.remedy
 }
@@ -102,7 +102,8 @@ func (p *Plan) warnOfUnmatchedSelector(service *children.Child, restored *corev1
 		return err
 	}
 	if len(desired.Spec.Selector) > 0 && !reach.Selects(&desired.Spec, restored) {
-		p.warn("%s does not match the pod labels of revision %d: correct it, unless the Service is meant for other pods",
+		p.warn("%s does not match the pod labels of revision %d, so the Service will not reach the restored pods: "+
+			"apply the file of that release, unless the Service is meant for other pods",
 			p.serviceField(desired, selectorPath).name, p.number)
 	}
 	return nil

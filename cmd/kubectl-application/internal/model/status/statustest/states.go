@@ -72,6 +72,7 @@ func Conflicts(n int) []conflicts.Conflict {
 func PausedRollout(s *state.State) {
 	s.Deployment = fixture.Deployment(fixture.Counts(4, 1, 3))
 	s.Deployment.Spec.Paused = true
+	s.Deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: s.App.Spec.Image}}
 	s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{
 		Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonProgressing, ObservedGeneration: s.App.Generation,
 		Message: `Deployment web is paused by field manager "kubectl-rollout": its rollout continues once its .spec.paused is no longer true`,
