@@ -76,6 +76,9 @@ spec:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
+        # Otherwise the old pods count during a rollout, and both new ones can land on one node.
+        matchLabelKeys:
+        - pod-template-hash
         labelSelector:
           matchLabels:
             app.kubernetes.io/name: application-operator

@@ -119,6 +119,8 @@ spec:
           matchLabels:
             app.kubernetes.io/component: manager
             app.kubernetes.io/name: application-operator
+        matchLabelKeys:
+        - pod-template-hash
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway

@@ -88,6 +88,8 @@ var _ = Describe("The manifests", func() {
 		Expect(deployment.Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 		Expect(deployment.Spec.Template.Spec.TerminationGracePeriodSeconds).To(
 			HaveValue(BeNumerically(">", 30)), "the pod's grace period must exceed the manager's shutdown timeout")
+		Expect(deployment.Spec.Template.Spec.TopologySpreadConstraints).To(
+			ConsistOf(HaveField("MatchLabelKeys", ConsistOf("pod-template-hash"))), "the old pods must not count in a rollout")
 
 		budget := &policyv1.PodDisruptionBudget{}
 		Expect(env.Client.Get(ctx, operatorKey, budget)).To(Succeed())
