@@ -103,7 +103,7 @@ func (s *Set) finish(ctx context.Context, c *child) {
 	if !c.recheckAt.IsZero() {
 		c.mem.retry.Postpone(c.recheckAt)
 	}
-	if c.exact && c.result.Difference.Extra.Empty() {
+	if c.exact && c.result.Difference.Extra.Empty() && !c.result.Bridged {
 		c.result.Intent = nil // the status need not compare the intent with the live object again
 	}
 	s.log(ctx, c)

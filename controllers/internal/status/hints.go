@@ -74,6 +74,14 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 // predictedChild returns the child as it will be once the spec is applied, including the fields of other managers. It
 // returns nil if that cannot be predicted.
 func predictedChild(result *outcome.Result) ownership.Object {
+	if result.InSync() && result.Bridged && result.Intent != nil {
+		// The operator keeps the live targets on purpose, and only for the rollout.
+		unyielded, err := result.Intent.Without(result.Conflicts)
+		if err != nil {
+			return nil
+		}
+		return childAfter(result, unyielded)
+	}
 	if result.InSync() {
 		return result.Live
 	}
@@ -81,9 +89,14 @@ func predictedChild(result *outcome.Result) ownership.Object {
 	if !isPlanned || result.Intent == nil || len(result.Conflicts) > 0 {
 		return nil
 	}
-	object := result.Intent.Object()
+	return childAfter(result, result.Intent)
+}
+
+// childAfter returns the child after the apply of an intent, or nil if that apply would fail.
+func childAfter(result *outcome.Result, intent *ownership.Intent) ownership.Object {
+	object := intent.Object()
 	if result.Live != nil {
-		merged, conflicts, err := result.Intent.Merge(result.Live)
+		merged, conflicts, err := intent.Merge(result.Live)
 		if err != nil || len(conflicts) > 0 {
 			return nil
 		}

@@ -57,3 +57,17 @@ var _ = Describe("When an Application serves no traffic, the status command", wi
 		succeeds(ctx, "wait", "web")
 	})
 })
+
+var _ = It("While the Service stays on the old pods, the status judges the spec's targetPort", withControllers, func(ctx SpecContext) {
+	const pinned = "expose: ClusterIP, servicePort: 80, servicePortName: app"
+	const stalled = "image: " + unpullableImage + ", port: 9090, portName: http, " + pinned
+	releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080, "+pinned+"}")
+	releaseRevision(ctx, "{"+stalled+"}")
+	Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
+	Expect(syncedMessage(ctx)).To(HaveSuffix("follows the spec as the rollout proceeds"))
+	Expect(statusText(ctx) + plugin(ctx, "wait", "web", "--timeout=0").stderr).NotTo(ContainSubstring("targetPort"))
+
+	givenSynced(ctx, "{"+stalled+", service: {spec: {ports: [{port: 80, targetPort: typo}]}}}")
+	Expect(syncedMessage(ctx)).To(ContainSubstring("targets TCP port typo, which no container has"))
+	awaitEndpoints(ctx, 8080)
+})
