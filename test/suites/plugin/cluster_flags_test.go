@@ -1,10 +1,13 @@
 package plugin
 
 import (
+	"fmt"
 	"path/filepath"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 )
@@ -37,3 +40,21 @@ var _ = DescribeTable("A printed command targets the cluster that the flags sele
 	Entry("the export command", "export", "web"),
 	Entry("the uninstall command", withControllers, "uninstall"),
 )
+
+var _ = It("The wait command accepts a login that takes longer than a read may", withControllers, func(ctx SpecContext) {
+	releaseWorkingRevision(ctx, "{image: 'a:1'}")
+	admin := env.Config()
+	credential := fmt.Sprintf(`{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential",
+		"status": {"clientCertificateData": %q, "clientKeyData": %q}}`, admin.CertData, admin.KeyData)
+	config := rest.AnonymousClientConfig(admin)
+	config.ExecProvider = &api.ExecConfig{
+		APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: api.NeverExecInteractiveMode,
+		Command: "sh", Args: []string{"-c", `echo login >&2; sleep 16; cat "$0"`, writeFile(credential)},
+	}
+	kubeconfig, err := env.KubeconfigOf("slow-login", config)
+	Expect(err).NotTo(HaveOccurred())
+
+	r := plugin(ctx, "wait", "web", "--kubeconfig="+kubeconfig)
+	Expect(r.code).To(BeZero(), r.stderr)
+	Expect(strings.Count(r.stderr, "login\n")).To(Equal(1))
+})

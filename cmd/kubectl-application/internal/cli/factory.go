@@ -109,6 +109,24 @@ func (f *Factory) Client() (*kube.Client, error) {
 	return kube.NewClient(kubernetes, namespace, f.Target("").Flags, f.Config.ToDiscoveryClient), nil
 }
 
+// LogIn runs the kubeconfig's credential plugin, if it has one, so that a slow login does not count against the limit of a request.
+// client-go caches the credentials for all clients of the process.
+func (f *Factory) LogIn() error {
+	config, err := f.restConfig()
+	if err != nil {
+		return err
+	}
+	transport, err := config.TransportConfig()
+	if err != nil || !transport.HasCertCallback() {
+		return err
+	}
+	// The callback also runs a plugin that returns only a token.
+	if _, err := transport.TLS.GetCertHolder.GetCert(); err != nil {
+		return fmt.Errorf("getting credentials: %w", err)
+	}
+	return nil
+}
+
 // Logs returns a reader of containers' logs that uses the user's credentials.
 func (f *Factory) Logs() (*kube.Logs, error) {
 	config, err := f.restConfig()

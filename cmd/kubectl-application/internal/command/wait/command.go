@@ -147,6 +147,9 @@ func (o *options) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	if err := o.factory.LogIn(); err != nil {
+		return err
+	}
 	if o.all || o.selector != "" {
 		names, err = o.matchingNames(ctx, c)
 		if err != nil {
