@@ -48,6 +48,18 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 			HaveField("Note", HavePrefix("Revision 1 with image a:1: ")), HaveField("Note", HavePrefix("Revision 4 with image a:3: "))))
 	})
 
+	It("gives up on an unanswered patch without repeating it, and says that its result is unknown", func(ctx SpecContext) {
+		givenRolledOut(ctx, "{image: 'a:1', replicas: 2}")
+		applySpec(ctx, failing)
+		proxy, kubeconfig := startWaitProxy()
+		patches := proxy.Add(faultproxy.Match{Verbs: []string{"patch"}}, faultproxy.Hang(time.Hour))
+
+		r := plugin(ctx, "wait", "web", flag, kubeconfig)
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(MatchRegexp("the result of the rollback of .* is unknown.*\n.*--to-revision=1"))
+		Expect(patches.Hits()).To(Equal(1))
+	}, NodeTimeout(3*time.Minute))
+
 	It("prints the Event of a pod that is still being created, before the rollback deletes that pod", func(ctx SpecContext) {
 		startPodDriver(ctx)
 		givenRolledOut(ctx, "{image: 'a:1'}")

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"reflect"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -22,6 +24,9 @@ import (
 const maxAttempts = 10
 
 var errKeepsChanging = errors.New("it keeps changing")
+
+// ErrUnanswered means that a patch has timed out or lost its connection.
+var ErrUnanswered = errors.New("the patch got no answer, and may have been stored")
 
 // patch is the change of one object. It is valid only for the version on which it was planned.
 type patch struct {
@@ -86,6 +91,9 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 	}
 	response := p.live.DeepCopy()
 	if err := w.sender.Patch(ctx, response, request, client.FieldOwner(kube.PluginManager)); err != nil {
+		if isUnanswered(err) && !w.options.IsDryRun() {
+			return false, fmt.Errorf("%w: %w", ErrUnanswered, err)
+		}
 		// The API server returns 422 if the test operation of a JSON patch fails.
 		mayHaveFailedTest := apierrors.IsInvalid(err) && request.Type() == types.JSONPatchType
 		return apierrors.IsConflict(err) || mayHaveFailedTest, err
@@ -103,6 +111,11 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 		w.patched = append(w.patched, p)
 	}
 	return false, nil
+}
+
+func isUnanswered(err error) bool {
+	hasTimedOut := errors.Is(err, context.DeadlineExceeded) || apierrors.IsTimeout(err)
+	return hasTimedOut || errors.Is(err, io.EOF) || utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
 }
 
 // request returns the body of the patch, with its optimistic lock.

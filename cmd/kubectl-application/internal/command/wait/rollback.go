@@ -2,6 +2,7 @@ package wait
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -15,6 +16,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rollbackview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
+
+// writeTimeout bounds each request of a rollback. It allows for an admission webhook, which may take 30 seconds.
+const writeTimeout = 35 * time.Second
 
 // rollBack rolls a failed release back if its own pods are the cause, and reports whether it did. The target then awaits
 // the old pods, with a fresh timeout. The plan is based on the judged state, so its patch fails if a newer release has
@@ -32,12 +36,17 @@ func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v roll
 		t.NotRolledBack(err)
 		return false
 	}
-	writer := write.New(w.factory, t.client, cli.WriteOptions{Yes: true})
+	writer := write.New(w.factory, t.client.WithTimeout(writeTimeout), cli.WriteOptions{Yes: true})
 	job := &write.Job{Name: t.Name, Send: func(ctx context.Context) error {
 		_, err := writer.Rollback(ctx, p)
 		return err
 	}}
-	if err := writer.Run(ctx, write.Flow{Jobs: []*write.Job{job}}); err != nil {
+	err = writer.Run(ctx, write.Flow{Jobs: []*write.Job{job}})
+	if errors.Is(err, write.ErrUnanswered) {
+		t.RollbackUnknown(p.Revision(), err)
+		return false
+	}
+	if err != nil {
 		t.RollbackFailed(err)
 		return false
 	}

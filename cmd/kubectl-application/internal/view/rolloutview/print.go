@@ -117,6 +117,12 @@ func (p *Progress) RollbackFailed(err error) {
 	fmt.Fprintf(p.ErrOut, "error: the rollback of %s failed: %v\n", p, err)
 }
 
+// RollbackUnknown prints that the spec may or may not have been rolled back to a revision.
+func (p *Progress) RollbackUnknown(revision int64, err error) {
+	fmt.Fprintf(p.ErrOut, "error: the result of the rollback of %s is unknown: %v\n", p, err)
+	fmt.Fprintf(p.ErrOut, "If you repeat the rollback, pass --to-revision=%d, or it can choose another revision.\n", revision)
+}
+
 // RolledBack prints that the earlier revision runs again.
 func (p *Progress) RolledBack() {
 	fmt.Fprintf(p.Out, "%s was rolled back to revision %d. The next apply of your file undoes this, so correct the file first.\n", p, p.Restoring)
