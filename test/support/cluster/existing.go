@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 )
 
@@ -20,11 +21,23 @@ func (c *Cluster) connect(ctx context.Context) error {
 	if c.kubeconfig, err = c.writeKubeconfig("admin", admin); err != nil {
 		return err
 	}
-	if err := c.waitForAPI(ctx); err != nil {
-		return err
+	if err := c.checkConnection(ctx); err != nil {
+		return fmt.Errorf("use the existing cluster at %s; check it and your login with kubectl version: %w", admin.Host, err)
 	}
 	if len(c.options.CRDs) > 0 {
 		return c.InstallCRDs(c.options.CRDs...)
 	}
 	return nil
+}
+
+// checkConnection sends one request, because no retry renews an expired token. Its limit allows for an interactive login.
+func (c *Cluster) checkConnection(ctx context.Context) error {
+	client, err := kubernetes.NewForConfig(c.admin)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	_, err = client.RESTClient().Get().AbsPath("/api").DoRaw(ctx)
+	return err
 }

@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"fmt"
+	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -74,6 +76,7 @@ func kubeconfig(config *rest.Config) clientcmdapi.Config {
 		CertificateAuthorityData: config.CAData,
 		InsecureSkipTLSVerify:    config.Insecure,
 		TLSServerName:            config.ServerName,
+		ProxyURL:                 proxyURL(config),
 	}
 	result.AuthInfos[name] = &clientcmdapi.AuthInfo{
 		ClientCertificate:     config.CertFile,
@@ -91,4 +94,16 @@ func kubeconfig(config *rest.Config) clientcmdapi.Config {
 	result.Contexts[name] = &clientcmdapi.Context{Cluster: name, AuthInfo: name}
 	result.CurrentContext = name
 	return result
+}
+
+// proxyURL returns the proxy-url of the kubeconfig from which a configuration was loaded, or "".
+func proxyURL(config *rest.Config) string {
+	if config.Proxy == nil {
+		return ""
+	}
+	proxy, err := config.Proxy(&http.Request{URL: &url.URL{}}) // a kubeconfig's proxy is the same for each request
+	if err != nil || proxy == nil {
+		return ""
+	}
+	return proxy.String()
 }

@@ -29,7 +29,7 @@ func demoCommand() *cobra.Command {
 	return cmd
 }
 
-// demo runs the demonstration in a temporary cluster, and returns an error if any of its checks fails.
+// demo runs the demonstration in a temporary cluster or the user's own, and returns an error if any of its checks fails.
 func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, demoTimeout)
 	defer cancel()
@@ -37,14 +37,19 @@ func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	if err := i.check(); err != nil {
 		return err
 	}
-	c, err := startCluster(ctx, out, cluster.Options{Controllers: controllers, CRDs: []string{i.crds()}})
+	var c *cluster.Cluster
+	if cluster.UsesExisting() {
+		c, _, err = openExisting(ctx, out)
+	} else {
+		c, err = startCluster(ctx, out, cluster.Options{Controllers: controllers, CRDs: []string{i.crds()}})
+	}
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
 
 	t := &terminal{cluster: c, out: out}
-	if err := i.authorize(ctx, t); err != nil {
+	if err := i.install(ctx, t); err != nil {
 		return interrupted(ctx, err)
 	}
 	// The operator's log would drown out the commands, so it is shown only after a failure.

@@ -27,6 +27,8 @@ const (
 	sampleName      = "web"
 )
 
+var operatorGroups = []string{"system:serviceaccounts", "system:serviceaccounts:" + operatorNamespace}
+
 // installation holds the paths of the operator binary and its manifests.
 type installation struct {
 	binary string
@@ -63,14 +65,6 @@ func (i *installation) check() error {
 	return nil
 }
 
-// authorize grants the operator's service account the permissions that it has in production.
-func (i *installation) authorize(ctx context.Context, t *terminal) error {
-	if err := createNamespace(ctx, t.cluster, operatorNamespace); err != nil {
-		return fmt.Errorf("create namespace %s: %w", operatorNamespace, err)
-	}
-	return t.runAll(ctx, []string{"apply", "--server-side", "--kustomize", i.rbac()})
-}
-
 // applySamples applies deploy/samples. If the apply fails but all samples exist, it assumes that the user edited them.
 func (i *installation) applySamples(ctx context.Context, t *terminal) error {
 	if err := createNamespace(ctx, t.cluster, sampleNamespace); err != nil {
@@ -104,7 +98,7 @@ func createNamespace(ctx context.Context, c *cluster.Cluster, name string) error
 
 // start runs the operator as the service account of deploy/rbac.
 func (i *installation) start(c *cluster.Cluster, output io.Writer) (*cluster.Process, error) {
-	kubeconfig, err := c.KubeconfigFor(operatorAccount, "system:serviceaccounts", "system:serviceaccounts:"+operatorNamespace)
+	kubeconfig, err := c.KubeconfigFor(operatorAccount, operatorGroups...)
 	if err != nil {
 		return nil, err
 	}

@@ -46,7 +46,7 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 	defer func() { err = errors.Join(err, closeCluster()) }()
 
 	t := &terminal{cluster: c, out: out}
-	if err := i.authorize(ctx, t); err != nil {
+	if err := i.install(ctx, t); err != nil {
 		return interrupted(ctx, err)
 	}
 	if err := i.applySamples(ctx, t); err != nil {
@@ -84,11 +84,11 @@ func interrupted(ctx context.Context, err error) error {
 	return err
 }
 
-// openCluster returns the user's existing cluster, the cluster in the background or a new one, with the CRD installed. It
+// openCluster returns the user's existing cluster, the cluster in the background or a new one. It
 // also returns a cleanup function.
 func openCluster(ctx context.Context, out io.Writer, s *state, i *installation) (*cluster.Cluster, func() error, error) {
 	if cluster.UsesExisting() {
-		return openExisting(ctx, out, i)
+		return openExisting(ctx, out)
 	}
 	running, err := s.owner()
 	if err != nil {
@@ -99,7 +99,7 @@ func openCluster(ctx context.Context, out io.Writer, s *state, i *installation) 
 			return nil, nil, err
 		}
 		fmt.Fprintln(out, "Using the control plane in the background.")
-		c, err := cluster.Start(ctx, cluster.Options{Kubeconfig: s.kubeconfig(), CRDs: []string{i.crds()}})
+		c, err := cluster.Start(ctx, cluster.Options{Kubeconfig: s.kubeconfig()})
 		if err != nil {
 			return nil, nil, err
 		}
@@ -130,15 +130,15 @@ func openCluster(ctx context.Context, out io.Writer, s *state, i *installation) 
 	}, nil
 }
 
-// openExisting returns the cluster of the user's kubeconfig, with the CRD installed.
-func openExisting(ctx context.Context, out io.Writer, i *installation) (*cluster.Cluster, func() error, error) {
+// openExisting returns the cluster of the user's kubeconfig.
+func openExisting(ctx context.Context, out io.Writer) (*cluster.Cluster, func() error, error) {
 	for _, path := range filepath.SplitList(os.Getenv(clientcmd.RecommendedConfigPathEnvVar)) {
 		if _, err := os.Stat(path); err != nil {
 			return nil, nil, fmt.Errorf("KUBECONFIG: %w", err)
 		}
 	}
 	fmt.Fprintln(out, "Using the cluster of your kubeconfig.")
-	c, err := cluster.Start(ctx, cluster.Options{CRDs: []string{i.crds()}})
+	c, err := cluster.Start(ctx, cluster.Options{})
 	if err != nil {
 		return nil, nil, err
 	}
