@@ -17,11 +17,11 @@ include test/tools/dev/dev.mk
 
 .PHONY: run
 run: $(TOOLS)/local build ## Start a cluster, apply the samples and run the operator in the foreground
-	@$(local-assets) exec $(TOOLS)/local run $(if $(METRICS),--metrics=$(METRICS))
+	@$(local-cluster) exec $(TOOLS)/local run $(if $(METRICS),--metrics=$(METRICS))
 
 .PHONY: demo
 demo: $(TOOLS)/local build ## Demonstrate and check the main features in a new cluster, step by step
-	@$(local-assets) exec $(TOOLS)/local demo
+	@$(local-cluster) exec $(TOOLS)/local demo
 
 .PHONY: cluster-up
 cluster-up: $(TOOLS)/local build controlplane ## Start a full control plane in the background, with its kubeconfig in .local/kubeconfig
@@ -40,7 +40,7 @@ build: ## Build the operator and the kubectl plugin into bin; DEBUG=1 keeps debu
 
 .PHONY: deploy
 deploy: $(TOOLS)/image ## Push the image as IMAGE for PLATFORMS, install OVERLAY (deploy/default) into KUBECONFIG, and wait for the rollout
-	@$(TOOLS)/image $(image-flags) --platforms=$(PLATFORMS) --overlay='$(OVERLAY)' $(if $(call given,KUBECONFIG),--kubeconfig="$(patsubst ~/%,$(HOME)/%,$(KUBECONFIG))") deploy
+	@$(TOOLS)/image $(image-flags) --platforms=$(PLATFORMS) --overlay='$(OVERLAY)' --kubeconfig="$(given-kubeconfig)" deploy
 
 .PHONY: clean
 clean: ## Remove all build output; stop a running cluster first
@@ -69,6 +69,15 @@ endif
 .PHONY: test-stories
 test-stories: assets ## Run the suites in STORIES (all) on real API servers; SUITE_FLAGS=--focus=TEXT selects specs
 	@$(MAKE) $(chosen-assets) $(STORIES:%=story-%)
+
+.PHONY: test-cluster
+test-cluster: ## Test releases with real containers and requests in KUBECONFIG, after make deploy; pushes a test server to IMAGE's repository
+	@test -n "$(given-kubeconfig)" || { echo 'name the cluster on the command line, as in KUBECONFIG=$$HOME/.kube/config: the environment is ignored' >&2; exit 1; }
+	@$(MAKE) build $(TOOLS)/image $(TOOLS)/ginkgo
+	@$(TOOLS)/image --image='$(IMAGE)' --platforms=$(PLATFORMS) --output=$(BIN)/test-server.txt push-test-server
+	$(GO) test -c $(BUILD_TESTS) -o test/suites/cluster/ ./test/suites/cluster
+	@exec $(TOOLS)/ginkgo run --procs=$(CLUSTER_PROCS) $(SUITE_FLAGS) test/suites/cluster/cluster.test -- \
+		--cluster="$(given-kubeconfig)" --image="$$(cat $(BIN)/test-server.txt)" --plugin=$(BIN)/kubectl-application
 
 ##@ Before a commit
 

@@ -46,6 +46,43 @@ jobs:
     - run: make $ARGUMENTS TEST_TIMEOUT=5h SUITE_FLAGS=--timeout=5h
       env:
         ARGUMENTS: ${{ matrix.arguments }}
+  cluster:
+    name: make test-cluster on kind
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    env:
+      IMAGE: localhost:5001/application-operator
+      PLATFORMS: linux/amd64
+    steps:
+    - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      with:
+        persist-credentials: false
+    - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+      with:
+        go-version: 1.26.x
+        check-latest: true
+        cache: false
+    - run: go install sigs.k8s.io/kind@v0.33.0
+    - name: Start three nodes
+      run: |
+        kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m --config - <<END
+        kind: Cluster
+        apiVersion: kind.x-k8s.io/v1alpha4
+        nodes: [{role: control-plane}, {role: worker}, {role: worker}]
+        END
+    # On a node, localhost is the node itself, so containerd needs the registry's name in kind's network.
+    # See https://kind.sigs.k8s.io/docs/user/local-registry/.
+    - name: Start a registry
+      run: |
+        docker run --detach --name registry --publish 127.0.0.1:5001:5000 registry:2
+        docker network connect kind registry
+        hosts=/etc/containerd/certs.d/localhost:5001
+        for node in $(kind get nodes); do
+          docker exec "$node" mkdir -p "$hosts"
+          echo '[host."http://registry:5000"]' | docker exec --interactive "$node" tee "$hosts/hosts.toml"
+        done
+    - run: make deploy KUBECONFIG="$RUNNER_TEMP/kubeconfig"
+    - run: make test-cluster KUBECONFIG="$RUNNER_TEMP/kubeconfig"
   newest-go:
     name: make test with the newest stable Go
     runs-on: ubuntu-latest

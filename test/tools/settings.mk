@@ -61,6 +61,8 @@ CODE := $(filter-out $(CHECKERS),$(MODULES))
 
 # $(call given,NAME) is not empty if the variable NAME was set on the command line.
 given = $(filter command,$(origin $(1)))
+# The KUBECONFIG of the command line, or nothing. zsh does not expand a ~ in such an argument.
+given-kubeconfig = $(if $(call given,KUBECONFIG),$(subst :~/,:$(HOME)/,$(patsubst ~/%,$(HOME)/%,$(KUBECONFIG))))
 
 comma := ,
 empty :=

@@ -8,6 +8,8 @@ TEST_TIMEOUT ?= 40m
 TEST_FLAGS ?=
 # The number of processes for each suite.
 SUITE_PROCS ?= 2
+# The number of specs that `make test-cluster` runs at a time. Each has up to five small pods.
+CLUSTER_PROCS ?= 4
 # Extra flags for `ginkgo run`, for example: make test-stories STORIES=e2e SUITE_FLAGS=--focus=rollout
 SUITE_FLAGS ?=
 

@@ -5,9 +5,10 @@
 ifeq ($(origin KUBECONFIG),command line)
 export KUBECONFIG
 run demo: export USE_EXISTING_CLUSTER = true
+local-cluster = KUBECONFIG="$(given-kubeconfig)"
 else
 run demo: assets
-local-assets = $(chosen-assets)
+local-cluster = $(chosen-assets)
 endif
 
 # Chooses a control plane, in the order that test/README.md gives, and records its folder for $(chosen-assets).

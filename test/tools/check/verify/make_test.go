@@ -60,3 +60,31 @@ func TestOnlyTheEverydayTargetsReplaceAssetsWithoutControllers(t *testing.T) {
 		}
 	}
 }
+
+// runMake runs make in the repository, without the settings of a calling make.
+func runMake(t *testing.T, args ...string) (string, error) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "make", args...)
+	cmd.Dir = root
+	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
+	output, err := cmd.CombinedOutput()
+	return string(output), err
+}
+
+func TestMakeExpandsATildeInKubeconfig(t *testing.T) {
+	want := `="` + os.Getenv("HOME") + `/config"`
+	for _, target := range []string{"run", "demo", "deploy", "test-cluster"} {
+		output, err := runMake(t, "--dry-run", target, "KUBECONFIG=~/config")
+		if err != nil || !strings.Contains(output, want) {
+			t.Errorf("%s: got the error %v and the output %q", target, err, output)
+		}
+	}
+}
+
+func TestClusterSuiteIgnoresAKubeconfigInTheEnvironment(t *testing.T) {
+	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "config"))
+	output, err := runMake(t, "test-cluster")
+	if err == nil || !strings.Contains(output, "the environment is ignored") {
+		t.Errorf("got the error %v and the output %q", err, output)
+	}
+}

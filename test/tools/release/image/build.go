@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 
@@ -26,7 +27,15 @@ const (
 	user       = "65532:65532"
 )
 
-// compiler returns the operator's binary for an architecture.
+// program is a main package. Its binary has the name of its directory, and is the image's entry point.
+type program struct{ title, directory string }
+
+var (
+	operator   = program{title: "the operator", directory: "./cmd/" + binaryName}
+	testServer = program{title: "the test server", directory: "./test/suites/cluster/server"}
+)
+
+// compiler returns the program's binary for an architecture.
 type compiler func(ctx context.Context, architecture string) ([]byte, error)
 
 func (o *options) goBuild(ctx context.Context, architecture string) ([]byte, error) {
@@ -36,7 +45,7 @@ func (o *options) goBuild(ctx context.Context, architecture string) ([]byte, err
 	}
 	defer os.RemoveAll(directory)
 	binary, stamps := filepath.Join(directory, binaryName), fmt.Sprintf("-s -w -buildid= -X main.version=%s -X main.commit=%s", o.version, o.commit)
-	command := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", stamps, "-o", binary, "./cmd/application-operator")
+	command := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", stamps, "-o", binary, o.program.directory)
 	command.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+architecture)
 	if output, err := command.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("%w\n%s", err, output)
@@ -50,19 +59,20 @@ func (o *options) build(ctx context.Context, platform string) (v1.Image, error) 
 	if !isLinux {
 		return nil, fmt.Errorf("%q is not a supported platform: use linux/ARCHITECTURE, such as linux/arm64", platform)
 	}
-	fmt.Fprintln(o.out, "Building the operator for", platform)
+	fmt.Fprintln(o.out, "Building", o.program.title, "for", platform)
 	binary, err := o.compile(ctx, architecture)
 	if err != nil {
 		return nil, fmt.Errorf("building for %s: %w", platform, err)
 	}
-	layer, err := layerOf(binary)
+	name := path.Base(o.program.directory)
+	layer, err := layerOf(name, binary)
 	if err != nil {
 		return nil, err
 	}
 	base, err := mutate.ConfigFile(mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON), &v1.ConfigFile{
 		OS: "linux", Architecture: architecture, RootFS: v1.RootFS{Type: "layers"},
 		Config: v1.Config{
-			Entrypoint: []string{"/" + binaryName}, User: user,
+			Entrypoint: []string{"/" + name}, User: user,
 			Labels: map[string]string{"org.opencontainers.image.version": o.version, "org.opencontainers.image.revision": o.commit},
 		},
 	})
@@ -72,10 +82,10 @@ func (o *options) build(ctx context.Context, platform string) (v1.Image, error) 
 	return mutate.AppendLayers(base, layer)
 }
 
-func layerOf(binary []byte) (v1.Layer, error) {
+func layerOf(name string, binary []byte) (v1.Layer, error) {
 	var content bytes.Buffer
 	archive := tar.NewWriter(&content)
-	headerErr := archive.WriteHeader(&tar.Header{Name: binaryName, Mode: 0o555, Size: int64(len(binary)), Format: tar.FormatUSTAR})
+	headerErr := archive.WriteHeader(&tar.Header{Name: name, Mode: 0o555, Size: int64(len(binary)), Format: tar.FormatUSTAR})
 	_, writeErr := archive.Write(binary)
 	if err := errors.Join(headerErr, writeErr, archive.Close()); err != nil {
 		return nil, err

@@ -119,7 +119,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 
 	// Compiling for a second architecture takes minutes, so the first installation has stand-ins for the binaries.
 	o := &options{
-		image: repository, version: "v1", platforms: "linux/amd64,linux/arm64",
+		program: operator, image: repository, version: "v1", platforms: "linux/amd64,linux/arm64",
 		kubeconfig: c.Kubeconfig(), overlay: filepath.Join(root, "deploy", "default"),
 		timeout: harness.Timeout, out: t.Output(),
 		compile: func(_ context.Context, architecture string) ([]byte, error) { return []byte(architecture), nil },

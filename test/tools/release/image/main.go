@@ -1,5 +1,6 @@
 // Command image builds the operator's image with Go alone. "archive" writes it to a file, "push" pushes it, and "deploy" also
 // installs it. The image has no base, and the same sources and Go version always give the same digest.
+// "push-test-server" pushes the server of `make test-cluster` instead.
 package main
 
 import (
@@ -17,6 +18,7 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
@@ -29,18 +31,19 @@ type options struct {
 	architecture, output              string
 	kubeconfig, overlay               string
 	timeout                           time.Duration
+	program                           program
 	compile                           compiler
 	out                               io.Writer
 }
 
 func main() {
-	o := &options{out: os.Stdout}
+	o := &options{program: operator, out: os.Stdout}
 	o.compile = o.goBuild
 	flag.StringVar(&o.image, "image", placeholder, "name of the image; without a tag, the version is its tag")
 	flag.StringVar(&o.version, "version", "v0.0.0-dev", "version that the operator reports")
 	flag.StringVar(&o.commit, "commit", "unknown", "commit that the operator reports")
 	flag.StringVar(&o.architecture, "architecture", runtime.GOARCH, "archive: architecture of the nodes")
-	flag.StringVar(&o.output, "output", "bin/application-operator.tar", "archive: file to write")
+	flag.StringVar(&o.output, "output", "bin/application-operator.tar", "archive: file to write; push-test-server: file for the image's name")
 	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "push, deploy: platforms to push")
 	flag.StringVar(&o.kubeconfig, "kubeconfig", "", "deploy: kubeconfig of the cluster")
 	flag.StringVar(&o.overlay, "overlay", "deploy/default", "deploy: kustomization to install")
@@ -69,10 +72,12 @@ func (o *options) run(ctx context.Context, command string) error {
 		}
 		_, err := o.push(ctx, tag)
 		return err
+	case "push-test-server":
+		return o.pushTestServer(ctx, tag)
 	case "deploy":
 		return o.deploy(ctx, tag)
 	default:
-		return errors.New("usage: image [FLAGS] archive|push|deploy")
+		return errors.New("usage: image [FLAGS] archive|push|push-test-server|deploy")
 	}
 }
 
@@ -101,6 +106,32 @@ func (o *options) push(ctx context.Context, tag name.Tag) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return o.pushIndex(ctx, tag, index)
+}
+
+// pushTestServer pushes the test server to the repository of a tag, and writes its name to the output file. Its own tag follows
+// from its content, so it overwrites no other image.
+func (o *options) pushTestServer(ctx context.Context, tag name.Tag) error {
+	if err := checkRepository(tag); err != nil {
+		return err
+	}
+	o.program = testServer
+	index, err := o.buildAll(ctx)
+	if err != nil {
+		return err
+	}
+	digest, err := index.Digest()
+	if err != nil {
+		return err
+	}
+	pinned, err := o.pushIndex(ctx, tag.Context().Tag("test-server-"+digest.Hex[:12]), index)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(o.output, []byte(pinned), 0o644)
+}
+
+func (o *options) pushIndex(ctx context.Context, tag name.Tag, index v1.ImageIndex) (string, error) {
 	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
 		return "", fmt.Errorf("pushing %s, with the credentials in Docker's config.json: %w", tag, err)
 	}
