@@ -2,15 +2,10 @@ package ssa
 
 import (
 	"context"
-	"fmt"
-	"reflect"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/wire"
 )
@@ -21,18 +16,8 @@ func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent
 	response := a.newResponse(plan)
 	config := wire.NewConfiguration(withPreconditions(intent, live), response)
 	owner := client.FieldOwner(intent.Manager().Name)
-	options := applyOptions(dryRun)
 
-	if a.needsPatch(plan, intent, dryRun) {
-		err := a.sendAsPatch(ctx, config, owner, options)
-		return decodeResponse(config, response, err)
-	}
-	if a.Subresource != "" {
-		err := a.sendToSubresource(ctx, config, owner, options)
-		return decodeResponse(config, response, err)
-	}
-
-	err := a.Client.Apply(ctx, config, owner, options)
+	err := a.clientFor(plan, intent, dryRun).Apply(ctx, config, owner, applyOptions(dryRun))
 	return decodeResponse(config, response, err)
 }
 
@@ -57,67 +42,4 @@ func applyOptions(dryRun bool) *client.ApplyOptions {
 		options.ApplyOptions([]client.ApplyOption{client.DryRunAll, client.DisableReadYourWritesConsistency})
 	}
 	return options
-}
-
-// decodeResponse returns the result of a request. Client.Apply has already filled the response, but sendAsPatch and the fake
-// client leave its content in the configuration.
-func decodeResponse(config *wire.Configuration, response client.Object, requestErr error) (client.Object, error) {
-	if requestErr != nil {
-		return response, requestErr
-	}
-	if response.GetName() != "" {
-		return response, nil
-	}
-	if content, isUnstructured := response.(runtime.Unstructured); isUnstructured {
-		content.SetUnstructuredContent(config.Object().Object)
-		return response, nil
-	}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(config.Object().Object, response); err != nil {
-		return response, fmt.Errorf("decoding the response into %T: %w", response, err)
-	}
-	return response, nil
-}
-
-func (a *Applier) sendToSubresource(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
-	return a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: *o})
-}
-
-// needsPatch reports whether Client.Apply cannot send a request.
-func (a *Applier) needsPatch(plan *Plan, intent *ownership.Intent, dryRun bool) bool {
-	if dryRun && planner.MayBeFake(plan) {
-		return true // the fake client's Apply ignores a dry run, and writes
-	}
-	// Client.Apply cannot encode its options for a kind that the client's scheme does not know.
-	return !a.Client.Scheme().Recognizes(intent.GroupVersionKind())
-}
-
-// sendAsPatch sends the same request as Client.Apply, as a raw patch.
-// client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
-//
-//nolint:forbidigo // the patch is an apply
-func (a *Applier) sendAsPatch(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
-	response := config.Object()
-	body, err := config.MarshalJSON()
-	if err != nil {
-		return fmt.Errorf("encoding the apply configuration: %w", err)
-	}
-	patch := client.RawPatch(types.ApplyPatchType, body)
-	options := client.PatchOptions{DryRun: o.DryRun}
-	options.DisableReadYourWritesConsistency = o.DisableReadYourWritesConsistency
-	if a.Subresource != "" {
-		return a.Client.SubResource(a.Subresource).Patch(ctx, response, patch, owner, &client.SubResourcePatchOptions{PatchOptions: options})
-	}
-	return a.Client.Patch(ctx, response, patch, owner, &options)
-}
-
-// newResponse returns an empty object of the type that the caller passed as the live object, or else of the type that the client's scheme knows.
-func (a *Applier) newResponse(plan *Plan) client.Object {
-	if given := planner.GivenObject(plan); given != nil {
-		return reflect.New(reflect.TypeOf(given).Elem()).Interface().(client.Object)
-	}
-	registered, _ := a.Client.Scheme().New(plan.Steps[0].GroupVersionKind())
-	if typed, isObject := registered.(client.Object); isObject {
-		return typed
-	}
-	return &unstructured.Unstructured{}
 }

@@ -1,0 +1,70 @@
+package ssa
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/wire"
+)
+
+// applyClient sends a server-side apply.
+type applyClient interface {
+	Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error
+}
+
+// clientFor returns the Applier's own client, or an adapter for a request that its Apply cannot send.
+func (a *Applier) clientFor(plan *Plan, intent *ownership.Intent, dryRun bool) applyClient {
+	if a.needsPatch(plan, intent, dryRun) {
+		return applyFunc(a.sendAsPatch)
+	}
+	if a.Subresource != "" {
+		return applyFunc(a.sendToSubresource)
+	}
+	return a.Client
+}
+
+// applyFunc is an applyClient for a *wire.Configuration.
+type applyFunc func(context.Context, *wire.Configuration, client.FieldOwner, *client.ApplyOptions) error
+
+func (f applyFunc) Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error {
+	merged := (&client.ApplyOptions{}).ApplyOptions(options)
+	return f(ctx, config.(*wire.Configuration), client.FieldOwner(merged.FieldManager), merged)
+}
+
+func (a *Applier) sendToSubresource(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
+	return a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: *o})
+}
+
+// needsPatch reports whether Client.Apply cannot send a request.
+func (a *Applier) needsPatch(plan *Plan, intent *ownership.Intent, dryRun bool) bool {
+	if dryRun && planner.MayBeFake(plan) {
+		return true // the fake client's Apply ignores a dry run, and writes
+	}
+	// Client.Apply cannot encode its options for a kind that the client's scheme does not know.
+	return !a.Client.Scheme().Recognizes(intent.GroupVersionKind())
+}
+
+// sendAsPatch sends the same request as Client.Apply, as a raw patch.
+// client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
+//
+//nolint:forbidigo // the patch is an apply
+func (a *Applier) sendAsPatch(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
+	response := config.Object()
+	body, err := config.MarshalJSON()
+	if err != nil {
+		return fmt.Errorf("encoding the apply configuration: %w", err)
+	}
+	patch := client.RawPatch(types.ApplyPatchType, body)
+	options := client.PatchOptions{DryRun: o.DryRun}
+	options.DisableReadYourWritesConsistency = o.DisableReadYourWritesConsistency
+	if a.Subresource != "" {
+		return a.Client.SubResource(a.Subresource).Patch(ctx, response, patch, owner, &client.SubResourcePatchOptions{PatchOptions: options})
+	}
+	return a.Client.Patch(ctx, response, patch, owner, &options)
+}
