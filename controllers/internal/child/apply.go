@@ -11,10 +11,15 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
+var errUndecided = errors.New("the operator has planned neither an apply nor a deletion, which is a bug: please report it")
+
 // apply sends the writes for one child, or records why it sends none.
 func (s *Set) apply(ctx context.Context, c *child) error {
-	if !c.hasPlan() {
+	if c.shouldDelete {
 		return s.prune(ctx, c)
+	}
+	if !c.hasPlan() {
+		return errUndecided
 	}
 
 	// Adapt the plan to the running pods: a Service keeps reaching them, and the values that admission has chosen stay.

@@ -61,7 +61,7 @@ func (s *Set) planAll(ctx context.Context) {
 	}
 }
 
-// plan sets the plan of one child or, if no request is needed or allowed, its outcome.
+// plan gives one child a plan, marks it for deletion or, if no request is needed or allowed, sets its outcome.
 func (s *Set) plan(ctx context.Context, c *child) error {
 	if !c.Wanted(s.app) && c.result.Live == nil {
 		c.result.Outcome = outcome.Unwanted
@@ -112,7 +112,8 @@ func (s *Set) plan(ctx context.Context, c *child) error {
 func (s *Set) usePlanned(c *child, intent *ownership.Intent, planned *together.Planned) error {
 	switch {
 	case planned.Prune:
-		return nil // apply deletes a child that has neither a plan nor an outcome
+		c.shouldDelete = true
+		return nil
 	case !c.Wanted(s.app): // it is already being deleted
 		c.result.Outcome, c.result.Live = outcome.Unwanted, nil
 		return nil
@@ -132,8 +133,8 @@ func (s *Set) usePlanned(c *child, intent *ownership.Intent, planned *together.P
 			return err
 		}
 		if v.wait != "" {
-			c.setWaiting(v.wait)
 			c.result.Outcome = outcome.NameTaken
+			c.result.Message = c.result.Describe() + " " + v.wait
 			return nil
 		}
 	case c.ID == desired.ServiceID && planned.Verdict.Decision == adoption.Adopt:

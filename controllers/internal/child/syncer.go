@@ -66,6 +66,8 @@ type child struct {
 	cached string
 	// plan is empty if the child is to be deleted, or was decided without a plan (plan.go).
 	plan childPlan
+	// shouldDelete is set if the Application controls the object, and its spec no longer asks for it (plan.go).
+	shouldDelete bool
 	// withheld is the patch of managedFields that the plan assumes, but that is not stored yet, or nil (withheld.go).
 	withheld *withheldPatch
 	// backedOff is set if a write was skipped because its retry is not due (budget.go).
