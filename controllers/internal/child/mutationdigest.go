@@ -38,7 +38,7 @@ func reportedMutations(differences map[string]mutation, reason string, hasDigest
 		switch {
 		case !isInPodTemplate(field):
 			return false
-		case m.isRemoval(): // no digest covers it, and a reason such as FieldsYielded takes precedence over FieldsMutated
+		case m.isRemoval: // no digest covers it, and a reason such as FieldsYielded takes precedence over FieldsMutated
 			return reason == v1alpha1.ReasonSynced
 		default:
 			return !hasDigest && reason != v1alpha1.ReasonFieldsMutated
@@ -66,7 +66,7 @@ func (s *Set) mutationDigest() string {
 // client could also have removed them.
 func inPodTemplate(mutations map[string]mutation) map[string]mutation {
 	podMutations := maps.Clone(mutations)
-	maps.DeleteFunc(podMutations, func(field string, m mutation) bool { return !isInPodTemplate(field) || m.isRemoval() })
+	maps.DeleteFunc(podMutations, func(field string, m mutation) bool { return !isInPodTemplate(field) || m.isRemoval })
 	return podMutations
 }
 

@@ -3,7 +3,6 @@ package child
 import (
 	"fmt"
 	"maps"
-	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -24,9 +23,6 @@ import (
 //     change of a pod field.
 //   - The plugin's diff shows the spec's value as a change, although the operator keeps the mutated value.
 
-// absent is the suffix of a recorded mutation that removed the field.
-const absent = " <nil>"
-
 var templatePath = fieldpath.MakePathOrDie("spec", "template")
 
 // mutation is the desired and the live value of a field that admission has changed.
@@ -35,6 +31,8 @@ type mutation struct {
 	printed string
 	// exact also distinguishes values that print alike, such as the lists ["-p 80"] and ["-p", "80"].
 	exact string
+	// isRemoval is set if the live object lacks the field.
+	isRemoval bool
 }
 
 // mutatedApply describes the changes of admission to the last apply of a child.
@@ -44,8 +42,6 @@ type mutatedApply struct {
 	// spec is the short digest of the applied spec.
 	spec string
 }
-
-func (m mutation) isRemoval() bool { return strings.HasSuffix(m.printed, absent) }
 
 // mutationsOf returns the desired and the live value of each changed field.
 func mutationsOf(intent *ownership.Intent, live client.Object, difference ownership.Difference) (map[string]mutation, error) {
@@ -60,7 +56,11 @@ func mutationsOf(intent *ownership.Intent, live client.Object, difference owners
 	difference.Changed.Iterate(func(path fieldpath.Path) {
 		wanted, _ := intent.Value(path)
 		value, _ := valueAt(path)
-		mutations[path.String()] = mutation{printed: fmt.Sprint(wanted, " ", value), exact: fmt.Sprintf("%#v %#v", wanted, value)}
+		mutations[path.String()] = mutation{
+			printed:   fmt.Sprint(wanted, " ", value),
+			exact:     fmt.Sprintf("%#v %#v", wanted, value),
+			isRemoval: value == nil,
+		}
 	})
 	return mutations, nil
 }
@@ -135,7 +135,7 @@ func (m *mutatedApply) podFields(difference ownership.Difference, current map[st
 		if m.fields[field] == current[field] {
 			unchanged.Insert(path)
 		}
-		if current[field].isRemoval() {
+		if current[field].isRemoval {
 			removed.Insert(path)
 		}
 	}

@@ -34,7 +34,7 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 // If the spec was edited while the operator was down, only the differences that the digest covers count as mutations.
 func TestOnlyMutationsCoveredByDigestAreRecoveredAfterSpecEdit(t *testing.T) {
 	podMutations := map[string]mutation{".spec.template.spec.hostname": {printed: "a b"}}
-	mutations := map[string]mutation{".spec.replicas": {printed: "1 2"}, ".spec.template.spec.subdomain": {printed: "a" + absent}}
+	mutations := map[string]mutation{".spec.replicas": {printed: "1 2"}, ".spec.template.spec.subdomain": {printed: "a <nil>", isRemoval: true}}
 	maps.Copy(mutations, podMutations)
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Status: v1alpha1.ApplicationStatus{
 		MutationDigest: "1234-" + digestOfMutations(podMutations),
@@ -51,7 +51,7 @@ func TestOnlyMutationsCoveredByDigestAreRecoveredAfterSpecEdit(t *testing.T) {
 
 func TestDifferenceInPodTemplateCountsAsMutationOnlyIfTheStatusShowsIt(t *testing.T) {
 	const count, value, removal = ".spec.replicas", ".spec.template.spec.hostname", ".spec.template.spec.subdomain"
-	differences := map[string]mutation{count: {printed: "1 2"}, value: {printed: "a b"}, removal: {printed: "a" + absent}}
+	differences := map[string]mutation{count: {printed: "1 2"}, value: {printed: "a b"}, removal: {printed: "a <nil>", isRemoval: true}}
 	for _, c := range []struct {
 		name      string
 		reason    string

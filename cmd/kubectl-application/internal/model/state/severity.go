@@ -2,7 +2,6 @@ package state
 
 import (
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -22,21 +21,27 @@ const (
 	Failing
 )
 
-// SeverityOf rates an Application's phase, the reason of a condition, or a result of OfDeployment or OfSynced. An
+// SeverityOf rates an Application's phase, the reason of a condition, or a result of OfDeployment. An
 // unknown one is Failing.
 func SeverityOf(reason string) Severity {
 	switch reason {
 	case Available, string(v1alpha1.PhaseRunning), v1alpha1.ReasonSynced, v1alpha1.ReasonReachable:
 		return Healthy
-	case RollingOut, Paused, Terminating, string(v1alpha1.PhasePending), notSeen, v1alpha1.ReasonPaused,
+	case RollingOut, Paused, Terminating, string(v1alpha1.PhasePending), v1alpha1.ReasonPaused,
 		v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldsMutated, v1alpha1.ReasonLoadBalancerPending, v1alpha1.ReasonRoutePending,
 		v1alpha1.ReasonReachabilityUnknown, v1alpha1.ReasonStatusContested:
 		return Notice
 	}
-	if strings.HasSuffix(reason, " (of an older spec)") { // every release begins so
+	return Failing
+}
+
+// SeverityOfSynced rates the state that OfSynced describes.
+func SeverityOfSynced(app *v1alpha1.Application) Severity {
+	synced := CurrentCondition(app, v1alpha1.ConditionSynced)
+	if synced == nil || app.DeletionTimestamp != nil { // every release begins without a current condition
 		return Notice
 	}
-	return Failing
+	return SeverityOf(synced.Reason)
 }
 
 // SeverityOfDeployment rates the result of OfDeployment. Too few pods are available during a first rollout, a Recreate

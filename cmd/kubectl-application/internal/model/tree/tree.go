@@ -43,7 +43,7 @@ func Of(found *state.State, conflicting []conflicts.Conflict) Row {
 		Name:      "Application/" + app.Name,
 		Ready:     conditionStatus(app, v1alpha1.ConditionReady),
 		Status:    applicationStatus(app),
-		Severity:  state.SeverityOf(state.OfSynced(app)),
+		Severity:  state.SeverityOfSynced(app),
 		Conflicts: strconv.Itoa(len(conflicting)),
 		Created:   app.CreationTimestamp.Time,
 		Children:  slices.Concat(deploymentRow(found, conflicting), serviceRow(found, conflicting), observedRows(found, conflicting)),
