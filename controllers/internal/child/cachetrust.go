@@ -18,8 +18,11 @@ type cacheTrust struct {
 // may have been stored.
 type suspectVersion struct {
 	version string
-	// unansweredSpec identifies the spec of the last write that got no response. It is empty if every write was answered. For that
-	// spec, the repeated write reveals a stale version. Another spec may match that version and cause no write.
+	// unansweredSpec identifies the spec of the last write that got no response. It is empty if every write was answered.
+	//
+	// Example: the apply of image 2 times out, but is stored, and the cache still shows image 1. While the spec has image 2, the cache
+	// may be used, because the repeated apply fails on the stale resourceVersion. If the user reverts to image 1, the cached child
+	// matches the spec, and nothing would be sent. So any other spec reads the child from the API server.
 	unansweredSpec string
 }
 

@@ -50,7 +50,10 @@ func (s *Syncer) Sync(ctx context.Context, app *v1alpha1.Application, want *Desi
 
 // followUp does the work that depends on the outcome of a child's apply.
 func (s *Set) followUp(ctx context.Context, c *child, isAdoption bool) {
-	// One-time managers keep their claims until an adoption has succeeded, and those on defaults while fields leave the spec.
+	// Two kinds of one-time claims can end only after the apply:
+	//   - Those on an adopted object. Example: kubectl create owns the image. If the adoption is blocked, kubectl must still own it.
+	//   - Those on defaults, which stay while any field is leaving the spec. Example: kubectl edit owns a probe's periodSeconds, which
+	//     has its default and is not in the spec. A release removes the probe's timeoutSeconds, so that claim ends after the release.
 	if isAdoption && c.result.InSync() {
 		if _, err := s.migrate(ctx, c, false); err != nil {
 			c.result.Fail(err)
