@@ -107,7 +107,7 @@ func (d *decisions) prompt(ctx context.Context, group []conflicts.Conflict, posi
 	}
 	desired, live := conflictview.Values(&group[0])
 	fmt.Fprintf(out, "If the live value is right, keep it: %s stays.\n", printable.Text(live))
-	fmt.Fprintf(out, "If the live value is the mistake, take the field: that releases the spec's value, %s.\n", printable.Text(desired))
+	fmt.Fprintf(out, "If the live value is the mistake, take the field: that deploys the spec's value, %s.\n", printable.Text(desired))
 	for _, owner := range group[0].Owners {
 		if advice := owner.Advice(); advice != "" {
 			fmt.Fprintln(out, advice)

@@ -179,7 +179,7 @@ func (r *remedies) commands(target shell.Target, name string, conflicts []Confli
 		}
 		all = append(all, [2]string{title, command("keep", name, "--all")})
 	}
-	all = append(all, [2]string{"To release the spec's values", command("take", name, "--all")})
+	all = append(all, [2]string{"To deploy the spec's values", command("take", name, "--all")})
 	if slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.canYield() }) {
 		all = append(all, [2]string{"To leave the fields to a manager that keeps writing them", YieldCommand(target, name)})
 	}

@@ -72,7 +72,7 @@ func application(name, kind, field, manager, subresource string) page.Applicatio
 				Owners: []conflicts.Owner{{Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate,
 					Subresource: subresource, Since: &metav1.Time{Time: now.Add(-time.Hour)}}},
 			}},
-			Commands: [][2]string{{"To release the spec's values", "kubectl application take web --all"}},
+			Commands: [][2]string{{"To deploy the spec's values", "kubectl application take web --all"}},
 		},
 		Tree:      tree.Row{Children: []tree.Row{{Name: "Deployment/" + name, Status: name, Children: []tree.Row{{Name: "ReplicaSet/" + name, Image: name}}}}},
 		Revisions: []rollback.Entry{{Number: 1, Image: name, RolledOut: now, Command: name}},
