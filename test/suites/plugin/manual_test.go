@@ -76,7 +76,7 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 			}
 		},
 		Entry("the README's tour", "README.md", "## A five-minute tour", sample),
-		Entry("the README's adoption", "README.md", "## Adopt an existing Deployment", nothing),
+		Entry("a first adoption", "deploy/docs/adopt.md", "## Try it on a new Deployment", nothing),
 		Entry("the API's status", "apis/README.md", "## The status", scaled),
 		Entry("the plugin's README", "cmd/kubectl-application/README.md", "# kubectl application", sharedCount),
 		Entry("Conflicts", "deploy/docs/conflicts.md", "# Conflicts", hotfix),
