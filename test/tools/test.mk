@@ -55,10 +55,13 @@ UNIT_MODULES := test/tools/dev/controlplane test/tools/pinned
 
 # $(call any-of,WORDS) is a regular expression that matches each of the words.
 any-of = ($(subst $(space),|,$(strip $(1))))
-# $(call tested-packages,MODULE) is a shell expression for the directories of a module's packages that have tests.
-tested-packages = $$($(GO) -C $(1) list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...)
-# $(call unit-packages,EXCEPTIONS) is a shell expression for the packages outside test, and UNIT_TOOLS.
-unit-packages = $$($(GO) list ./... | grep -vE '^$(MODULE)/$(call any-of,test/.* $(1))$$') $(UNIT_TOOLS:%=./%)
+# The next three commands set the shell variable `packages`. Unlike an argument or a pipeline, an assignment fails if `go list` does.
+# $(call list-tested,MODULE) lists the directories of a module's packages that have tests.
+list-tested = packages=$$($(GO) -C $(1) list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...)
+# $(call list-except,PATTERN,EXCEPTIONS) lists packages of the root module.
+list-except = packages=$$($(GO) list $(1)) && packages=$$(echo "$$packages" | grep -vE '^$(MODULE)/$(call any-of,$(2))$$')
+# $(call list-units,EXCEPTIONS) lists the packages outside test, and UNIT_TOOLS.
+list-units = $(call list-except,./...,test/.* $(1)) && packages="$$packages $(UNIT_TOOLS:%=./%)"
 # The packages in which -short makes a difference, apart from CONCURRENT.
 shortened = $(filter-out $(CONCURRENT) $(EXAMPLE)/%,$(sort $(patsubst %/,%,$(dir \
 	$(shell grep -rl --include='*_test.go' 'testing\.Short' apis applyconfigs cmd controllers $(UNIT_TOOLS))))))
@@ -68,11 +71,11 @@ define race-tests
 	$(call go-test,,$(RACE) $(1) $(CONCURRENT:%=./%))
 	$(call go-test,,$(RACE) -short -run=Concurrent ./applyconfigs/ownership)
 endef
-unit-module-tests = for module in $(UNIT_MODULES); do $(call go-test,-C $$module,$(call tested-packages,$$module)) || exit; done
+unit-module-tests = for module in $(UNIT_MODULES); do $(call list-tested,$$module) && $(call go-test,-C $$module,$$packages) || exit; done
 
 define all-unit-tests
 	$(call race-tests,$(UNIT))
-	$(call go-test,,$(UNIT) $(call unit-packages,$(CONCURRENT)))
+	$(call list-units,$(CONCURRENT)) && $(call go-test,,$(UNIT) $$packages)
 	$(unit-module-tests)
 endef
 
@@ -103,11 +106,11 @@ program-jobs := $(module-jobs) program-oracle program-tools
 test-programs: $(ASSETS) ## Run the tests in test that are not in STORIES: the oracle, gitops, browser, monitoring, envtest and the tools; and the example
 	@$(MAKE) --keep-going KUBEBUILDER_ASSETS='$(KUBEBUILDER_ASSETS)' core-envtest $(program-jobs)
 program-tools:
-	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/$(call any-of,$(SUITES:%=test/suites/%) test/suites/oracle test/envtest(/.*)? $(UNIT_TOOLS))$$'))
+	$(call list-except,./test/...,$(SUITES:%=test/suites/%) test/suites/oracle test/envtest(/.*)? $(UNIT_TOOLS)) && $(call go-test,,$$packages)
 program-oracle:
 	$(call go-test,,-count=1 -v ./test/suites/oracle)
 $(module-jobs): program-%:
-	@failed=; for package in $(call tested-packages,$(filter %/$*,$(PROGRAM_MODULES))); do \
+	@$(call list-tested,$(filter %/$*,$(PROGRAM_MODULES))) || exit; failed=; for package in $$packages; do \
 		name=$${package##*/} && echo "testing $$package" && $(GO) -C "$$package" test -c $(BUILD_TESTS) -o "$$name.test" . && \
 		(cd "$$package" && "./$$name.test" -test.timeout=$(TEST_TIMEOUT)) || failed=yes; \
 	done; [ -z "$$failed" ]
@@ -146,12 +149,13 @@ left-out = The core tests passed. make test-slow runs the rest: the race detecto
 
 .PHONY: core-unit core-envtest slow-unit slow-programs
 core-unit:
-	$(call go-test,,-short $(or $(PKG),$(call unit-packages)))
+	$(call list-units) && $(call go-test,,-short $(or $(PKG),$$packages))
 core-envtest:
 	$(call go-test,,./test/envtest/...)
 	@$(MAKE) test-example
 slow-unit:
 	$(call race-tests)
+	$(call go-test,,$(RACE) -run=Concurrent ./test/envtest)
 	$(call go-test,,$(shortened:%=./%))
 	$(unit-module-tests)
 slow-programs: $(program-jobs)

@@ -26,7 +26,7 @@ var _ = Describe("The diff command", suite.Core, func() {
 		return pluginWithInput(ctx, manifest(spec), append([]string{"diff", "--filename=-", "--field-manager=author"}, args...)...)
 	}
 
-	AfterEach(func() {
+	suite.AfterEachAttempt(func() {
 		Expect(realWrites(auditStart, cluster.Except(cluster.OnResource("events")))).To(BeEmpty(), "diff must not change the cluster")
 	})
 

@@ -88,3 +88,20 @@ func TestClusterSuiteIgnoresAKubeconfigInTheEnvironment(t *testing.T) {
 		t.Errorf("got the error %v and the output %q", err, output)
 	}
 }
+
+func TestJobsFailIfTheirPackagesCannotBeListed(t *testing.T) {
+	// This stand-in for go passes every test.
+	const script = `#!/bin/sh
+case " $* " in *" list "*) echo 'cannot list' >&2; exit 1 ;; esac
+`
+	brokenGo := filepath.Join(t.TempDir(), "go")
+	if err := os.WriteFile(brokenGo, []byte(script), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for _, job := range []string{"core-unit", "slow-unit", "test-unit", "program-tools", "program-gitops"} {
+		output, err := runMake(t, job, "GO="+brokenGo)
+		if err == nil || !strings.Contains(output, "cannot list") {
+			t.Errorf("%s: got the error %v and the output %q", job, err, output)
+		}
+	}
+}
