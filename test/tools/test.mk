@@ -160,6 +160,25 @@ slow-unit:
 	$(unit-module-tests)
 slow-programs: $(program-jobs)
 
+# The stages of .ci/run that share the jobs of `make test-slow`. The stage operator has the remainder, so a new suite lands there.
+
+plugin-jobs := story-plugin program-gitops program-browser
+packaging-jobs := story-install program-tools program-monitoring program-image
+operator-jobs = $(filter-out PART=% $(plugin-jobs) $(packaging-jobs),$(slow-jobs))
+run-stage = exec $(TOOLS)/parts --make='$(MAKE)' $(1) KUBEBUILDER_ASSETS='$(BIN)/controlplane' PART=slow
+
+.PHONY: stage-operator stage-plugin stage-packaging
+stage-operator stage-plugin stage-packaging: export GOGC ?= 400
+stage-operator stage-plugin stage-packaging: controlplane $(TOOLS)/parts
+stage-operator:
+	@$(call run-stage,--jobs=4 --first=test-build) $(operator-jobs)
+# One suite is nearly all of this stage, and two processes would leave the cores idle while their specs wait.
+stage-plugin:
+	@$(call run-stage,--jobs=2 --first=test-build-core) SUITE_PROCS=3 $(plugin-jobs)
+# Built inside the install suite, Helm would count against the timeout of a spec.
+stage-packaging: $(TOOLS)/helm
+	@$(call run-stage,--jobs=3 --first=test-build-core) $(packaging-jobs)
+
 ##@ Long tests and benchmarks
 
 .PHONY: test-again
