@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
+	"net/http"
 	"reflect"
 	"strings"
 
@@ -113,9 +113,13 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 	return false, nil
 }
 
+// isUnanswered reports whether a request has failed on its way, or at a gateway, so that the API server's own answer is unknown.
 func isUnanswered(err error) bool {
-	hasTimedOut := errors.Is(err, context.DeadlineExceeded) || apierrors.IsTimeout(err)
-	return hasTimedOut || errors.Is(err, io.EOF) || utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
+	if rejection, hasStatus := errors.AsType[*apierrors.StatusError](err); hasStatus {
+		code := rejection.Status().Code
+		return code == http.StatusBadGateway || code == http.StatusGatewayTimeout
+	}
+	return !utilnet.IsConnectionRefused(err)
 }
 
 // request returns the body of the patch, with its optimistic lock.
