@@ -22,7 +22,7 @@ func (c *Cluster) connect(ctx context.Context) error {
 		return err
 	}
 	if err := c.checkConnection(ctx); err != nil {
-		return fmt.Errorf("use the existing cluster at %s; check it and your login with kubectl version: %w", admin.Host, err)
+		return fmt.Errorf("use the existing cluster at %s; check that it runs, and log in again: %w", admin.Host, err)
 	}
 	if len(c.options.CRDs) > 0 {
 		return c.InstallCRDs(c.options.CRDs...)

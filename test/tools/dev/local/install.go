@@ -41,6 +41,8 @@ func (i *installation) install(ctx context.Context, t *terminal) error {
 	}
 	if len(installed.Items) > 0 {
 		t.say("The operator is installed in namespace %s, so its CRD and its roles are left as they are.", installed.Items[0].Namespace)
+		t.say("This checkout's operator serves only namespace %s.", sampleNamespace)
+		i.watched = sampleNamespace // two versions would undo each other's writes to the user's workloads
 		return checkPermissions(ctx, t.cluster)
 	}
 
@@ -92,7 +94,7 @@ func giveCRDToKubectl(ctx context.Context, admin apiextensions.Interface) error 
 	return err
 }
 
-// checkPermissions fails if the installed roles do not let the operator's default account serve the whole cluster.
+// checkPermissions fails if the installed roles do not let the operator's default account serve the samples.
 func checkPermissions(ctx context.Context, c *cluster.Cluster) error {
 	account, err := kubernetes.NewForConfig(c.ConfigFor(operatorAccount, operatorGroups...))
 	if err != nil {
@@ -103,15 +105,16 @@ func checkPermissions(ctx context.Context, c *cluster.Cluster) error {
 		{Verb: "patch", Group: appsv1.GroupName, Resource: "deployments"},
 		{Verb: "patch", Resource: "services"},
 	} {
+		needed.Namespace = sampleNamespace
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &needed}}
 		review, err := account.AuthorizationV1().SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
 		if err != nil {
 			return fmt.Errorf("check the permissions of %s: %w", operatorAccount, err)
 		}
 		if !review.Status.Allowed {
-			return fmt.Errorf("the tour runs as %s, which may not %s %s in all namespaces: "+
+			return fmt.Errorf("the tour runs as %s, which may not %s %s in namespace %s: "+
 				"omit KUBECONFIG to get a local cluster, or apply the samples for the installed operator yourself",
-				operatorAccount, needed.Verb, needed.Resource)
+				operatorAccount, needed.Verb, needed.Resource, sampleNamespace)
 		}
 	}
 	return nil

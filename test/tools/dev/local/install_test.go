@@ -24,7 +24,7 @@ func TestTourOnTheUsersCluster(t *testing.T) {
 	t.Cleanup(func() { NewWithT(t).Expect(c.Stop()).To(Succeed()) })
 	t.Setenv(cluster.EnvExisting, "true")
 	t.Setenv(clientcmd.RecommendedConfigPathEnvVar, c.Kubeconfig())
-	i := fakeOperator(t, "exit 4")
+	i := fakeOperator(t, `echo "$@"; exit 4`)
 	startsOperator := MatchError(ContainSubstring("the operator exited unexpectedly"))
 	kubectl := func(g Gomega, args ...string) string {
 		output, err := c.Kubectl(t.Context(), args...)
@@ -59,6 +59,7 @@ func TestTourOnTheUsersCluster(t *testing.T) {
 		g.Expect(run(t.Context(), out, newState(t), i)).To(startsOperator)
 		g.Expect(demo(t.Context(), out, i)).To(startsOperator)
 		g.Expect(versions()).To(Equal(before))
+		g.Expect(out.String()).To(ContainSubstring("--watch-namespaces=shop"))
 		g.Expect(strings.Count(out.String(), "its CRD and its roles are left as they are")).To(Equal(2))
 	})
 

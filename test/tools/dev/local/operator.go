@@ -35,6 +35,8 @@ type installation struct {
 	deploy string
 	// metrics is the address at which the operator serves its metrics.
 	metrics string
+	// watched is the only namespace that the operator serves, or empty for all.
+	watched string
 }
 
 func (i *installation) bindFlags(cmd *cobra.Command) {
@@ -106,15 +108,19 @@ func (i *installation) start(c *cluster.Cluster, output io.Writer) (*cluster.Pro
 	if err != nil {
 		return nil, err
 	}
+	args := []string{
+		"--kubeconfig=" + kubeconfig,
+		// The default ports may be in use.
+		"--metrics-bind-address=" + i.metrics,
+		"--health-probe-bind-address=0",
+	}
+	if i.watched != "" {
+		args = append(args, "--watch-namespaces="+i.watched)
+	}
 	return c.StartProcess(cluster.ProcessOptions{
-		Name: "application-operator",
-		Path: path,
-		Args: []string{
-			"--kubeconfig=" + kubeconfig,
-			// The default ports may be in use.
-			"--metrics-bind-address=" + i.metrics,
-			"--health-probe-bind-address=0",
-		},
+		Name:   "application-operator",
+		Path:   path,
+		Args:   args,
 		Output: output,
 	})
 }
