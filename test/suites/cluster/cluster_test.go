@@ -113,7 +113,7 @@ func checkOperatorAndImage(ctx context.Context) {
 		return app.Status.Message, err
 	}
 	Eventually(ctx, message).WithTimeout(45*time.Second).ShouldNot(BeEmpty(),
-		"no operator serves namespace %s: install it with make deploy, or check its pods", namespace)
+		"no operator serves namespace %s: install it with make deploy, or check that it runs and serves all namespaces", namespace)
 	Eventually(ctx, func(g Gomega) {
 		g.Expect(message()).NotTo(BeEmpty())
 		g.Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseRunning), "%s", app.Status.Message)
