@@ -76,8 +76,8 @@ test-cluster: ## Test releases with real containers and requests in KUBECONFIG, 
 	@$(MAKE) build $(TOOLS)/image $(TOOLS)/ginkgo
 	@$(TOOLS)/image --image='$(IMAGE)' --platforms=$(PLATFORMS) --output=$(BIN)/test-server.txt push-test-server
 	$(GO) test -c $(BUILD_TESTS) -o test/suites/cluster/ ./test/suites/cluster
-	@exec $(TOOLS)/ginkgo run --procs=$(CLUSTER_PROCS) --fail-on-empty $(SUITE_FLAGS) test/suites/cluster/cluster.test -- \
-		--cluster="$(given-kubeconfig)" --image="$$(cat $(BIN)/test-server.txt)" --plugin=$(BIN)/kubectl-application
+	@$(call run-cluster-suite,--label-filter=setup)
+	@$(call run-cluster-suite,--label-filter='!setup' --procs=$(CLUSTER_PROCS) $(SUITE_FLAGS))
 
 ##@ Before a commit
 

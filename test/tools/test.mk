@@ -95,6 +95,10 @@ $(SUITES:%=story-%): story-%: $(ASSETS) $(TOOLS)/ginkgo
 	$(GO) test -c $(BUILD_TESTS) -o test/suites/$*/ ./test/suites/$*
 	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(if $(word 2,$(STORIES)),,--fail-on-empty) $(label-filter) $(SUITE_FLAGS) test/suites/$*/$*.test
 
+# $(call run-cluster-suite,FLAGS) runs the suite of `make test-cluster`. It has no suite_test.go, and so is not among SUITES.
+run-cluster-suite = exec $(TOOLS)/ginkgo run --fail-on-empty --silence-skips $(1) test/suites/cluster/cluster.test -- \
+	--cluster="$(given-kubeconfig)" --image="$$(cat $(BIN)/test-server.txt)" --plugin=$(BIN)/kubectl-application
+
 # test-programs tests the rest of test/. Go caches the results of the root module's packages until a file that they read
 # changes, including the control plane. The separate modules are linked like the suites, and always run. So does the oracle,
 # which is verbose so that it reports a program that passed only at a later attempt.

@@ -57,7 +57,6 @@ var _ = SynchronizedBeforeSuite(func(ctx SpecContext) []byte {
 	Expect(objects.List(ctx, &v1alpha1.ApplicationList{}, client.Limit(1))).To(Succeed(),
 		"Applications cannot be listed: check KUBECONFIG, and install the operator with make deploy")
 	createNamespace(ctx)
-	checkOperatorAndImage(ctx)
 	return []byte(namespace)
 }, func(name []byte) {
 	connect()
@@ -101,13 +100,12 @@ func createNamespace(ctx context.Context) {
 	}, NodeTimeout(4*time.Minute))
 }
 
-// checkOperatorAndImage runs a first Application, so that a fault of the set-up gives one error, and not one for each spec.
-func checkOperatorAndImage(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, 90*time.Second)
-	defer cancel()
+// make runs this spec first and alone, so that a fault of the set-up gives one error, and not one for each spec or process.
+var _ = It("The operator runs a pod of the test server", Label("setup"), func(ctx SpecContext) {
+	deadline := time.Now().Add(90 * time.Second)
 	w := newWorkload()
 	app := &v1alpha1.Application{ObjectMeta: w.metadata(), Spec: firstRelease()}
-	Expect(objects.Create(ctx, app)).To(Succeed())
+	create(ctx, app)
 	message := func() (string, error) {
 		err := objects.Get(ctx, client.ObjectKeyFromObject(app), app)
 		return app.Status.Message, err
@@ -117,6 +115,6 @@ func checkOperatorAndImage(ctx context.Context) {
 	Eventually(ctx, func(g Gomega) {
 		g.Expect(message()).NotTo(BeEmpty())
 		g.Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseRunning), "%s", app.Status.Message)
-	}).Should(Succeed(), "the test server does not start; the nodes must pull %s without a pull secret, and match PLATFORMS", *image)
-	Expect(objects.Delete(ctx, app)).To(Succeed())
-}
+	}).WithTimeout(time.Until(deadline)).Should(Succeed(),
+		"the test server does not start; the nodes must pull %s without a pull secret, and match PLATFORMS", *image)
+})
