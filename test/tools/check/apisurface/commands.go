@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -19,8 +20,8 @@ var (
 	continuedUsage = regexp.MustCompile(`\n {8,}`)
 	// flagDefault matches the default value at the end of a usage text, in the help of either package.
 	flagDefault = regexp.MustCompile(`\(default (\S+|".*")\)$`)
-	// commandList matches the list of commands in the plugin's help.
-	commandList = regexp.MustCompile(`(?m)^Commands:\n(?:  .*\n)+`)
+	// helpSection matches a section of the plugin's help: its title and its indented lines.
+	helpSection = regexp.MustCompile(`(?m)^(\S.*):\n((?:  .*\n)+)`)
 	commandName = regexp.MustCompile(`(?m)^  (\S+)`)
 )
 
@@ -54,10 +55,11 @@ func (t tree) pluginCommands(s, recorded surface) error {
 	}
 	s.addCobraFlags("plugin-flag *", global)
 
-	commands := []string{"completion"} // cobra's own, which is hidden
-	for _, match := range commandName.FindAllStringSubmatch(commandList.FindString(overview), -1) {
-		commands = append(commands, match[1])
+	commands, err := listedCommands(overview)
+	if err != nil {
+		return err
 	}
+	commands = append(commands, "completion") // cobra's own, which is hidden
 	for name := range recorded {
 		if command, is := strings.CutPrefix(name, kind); is && !slices.Contains(commands, command) {
 			commands = append(commands, command)
@@ -88,6 +90,24 @@ func (t tree) pluginCommands(s, recorded surface) error {
 		}
 	}
 	return nil
+}
+
+// listedCommands returns the commands of all groups in the plugin's help.
+func listedCommands(overview string) ([]string, error) {
+	var commands []string
+	for _, section := range helpSection.FindAllStringSubmatch(overview, -1) {
+		title, lines := section[1], section[2]
+		if title == "Usage" || title == "Examples" {
+			continue
+		}
+		for _, match := range commandName.FindAllStringSubmatch(lines, -1) {
+			commands = append(commands, match[1])
+		}
+	}
+	if len(commands) == 0 {
+		return nil, errors.New("found no command in the plugin's help: adapt this check to the new layout of the help")
+	}
+	return commands, nil
 }
 
 func (s surface) addGoFlags(prefix, help string) {

@@ -63,7 +63,7 @@ type tree struct{ root, bin string }
 // surface derives the entries of the tree. It uses the recorded entries to find commands and targets that the help hides.
 func (t tree) surface(recorded surface) (surface, error) {
 	s := surface{}
-	return s, errors.Join(
+	err := errors.Join(
 		t.operatorFlags(s),
 		t.pluginCommands(s, recorded),
 		t.pluginJSON(s),
@@ -75,6 +75,10 @@ func (t tree) surface(recorded surface) (surface, error) {
 		t.kustomizePaths(s),
 		t.makeTargets(s, recorded),
 	)
+	if err != nil {
+		return nil, err
+	}
+	return s, s.checkKinds()
 }
 
 func (t tree) path(name string) string { return filepath.Join(t.root, filepath.FromSlash(name)) }

@@ -126,6 +126,44 @@ func TestFlagsAreReadFromHelpText(t *testing.T) {
 	})
 }
 
+func TestCommandsAreReadFromAllGroupsOfTheHelp(t *testing.T) {
+	const usage = "Usage:\n  kubectl application COMMAND\n\nExamples:\n  kubectl application status\n\n"
+	got, err := listedCommands(usage + "Release:\n  wait      Wait\n  rollback  Roll back\n\nAdopt, export and uninstall:\n  adopt  Adopt\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff([]string{"wait", "rollback", "adopt"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+	if _, err := listedCommands(usage); err == nil {
+		t.Error("a help without commands has passed")
+	}
+}
+
+func TestCheckFailsIfAnyKindHasNoEntry(t *testing.T) {
+	recorded, err := readList(filepath.Join("..", "api", "surface.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := recorded.checkKinds(); err != nil {
+		t.Fatal(err)
+	}
+	entries := map[string][]string{} // by their kind
+	for name := range recorded {
+		kind, _, _ := strings.Cut(name, " ")
+		entries[kind] = append(entries[kind], name)
+	}
+	for kind, names := range entries {
+		without := maps.Clone(recorded)
+		for _, name := range names {
+			delete(without, name)
+		}
+		if err := without.checkKinds(); err == nil || !strings.HasSuffix(err.Error(), ": "+kind) {
+			t.Errorf("without any %s: error %v", kind, err)
+		}
+	}
+}
+
 func TestJSONKeysAreReadFromTypesWithDirective(t *testing.T) {
 	source := strings.ReplaceAll(`package p
 

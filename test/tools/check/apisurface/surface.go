@@ -49,6 +49,26 @@ func (s surface) String() string {
 
 func (s surface) names() []string { return slices.Sorted(maps.Keys(s)) }
 
+// kinds are the first words of the entries.
+var kinds = []string{
+	"alert", "chart-value", "column", "condition", "kustomize-path", "make-target", "metric", "operator-flag", "phase",
+	"plugin-command", "plugin-flag", "plugin-format", "plugin-json", "reason",
+}
+
+// checkKinds fails if a kind has no entry. Its collector then no longer understands its source, and would record no new name.
+func (s surface) checkKinds() error {
+	found := map[string]bool{}
+	for name := range s {
+		kind, _, _ := strings.Cut(name, " ")
+		found[kind] = true
+	}
+	missing := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return found[kind] })
+	if len(missing) > 0 {
+		return fmt.Errorf("found no entry of these kinds, so adapt their collectors: %s", strings.Join(missing, ", "))
+	}
+	return nil
+}
+
 // breaksIn returns a message for each entry that current lacks or changes.
 func (s surface) breaksIn(current surface) []string {
 	var breaks []string
