@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -49,6 +50,11 @@ type conflictCase struct {
 	// sharesCount is set if the operator owns the replica count too.
 	sharesCount bool
 	podsFail    bool
+	// image replaces the live image of the hotfix.
+	image string
+	// isAtZero is set if the live replica count is 0, and holdsBack if the spec has arguments that the pods lack.
+	isAtZero, holdsBack bool
+	isAdoption          bool
 	// contestsStatus is set if the manager also owns a field of the status.
 	contestsStatus bool
 }
@@ -61,6 +67,9 @@ func (c conflictCase) application() *v1alpha1.Application {
 	app.Annotations = app.Labels
 	app.Spec.Replicas = new(int32(2))
 	app.Spec.Env = []v1alpha1.EnvVar{{Name: "LOG_LEVEL", Value: new("info")}}
+	if c.holdsBack {
+		app.Spec.Args = []string{"new"}
+	}
 	if c.absorbs {
 		app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
 	}
@@ -89,14 +98,26 @@ func (c conflictCase) conflicts(fields ...string) (conflicts []ownership.Conflic
 func (c conflictCase) changeDeployment(d *appsv1.Deployment) {
 	d.Spec.Template.Labels = fixture.App().Selector().MatchLabels
 	d.Spec.Template.Spec.Containers = []corev1.Container{{
-		Name: "app", Image: "web:fix",
+		Name: "app", Image: cmp.Or(c.image, "web:fix"),
 		Env:   []corev1.EnvVar{{Name: "LOG_LEVEL", Value: "debug"}},
 		Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP}},
 	}}
+	if c.isAtZero {
+		d.Spec.Replicas = new(int32(0))
+	}
+	if c.isAdoption {
+		d.OwnerReferences = nil
+	}
+
+	// Without an entry of the operator, no field counts as held back.
+	shared := ""
 	if c.sharesCount {
+		shared = `"f:replicas":{},`
+	}
+	if c.sharesCount || c.holdsBack {
 		d.ManagedFields = []metav1.ManagedFieldsEntry{{
 			Manager: v1alpha1.FieldManager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: "apps/v1",
-			FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
+			FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{` + shared + `"f:selector":{}}}`),
 		}}
 	}
 }
@@ -111,6 +132,7 @@ func (c conflictCase) report(t *testing.T) (*v1alpha1.ApplicationStatus, []strin
 	}
 	service := fixture.Service()
 	service.Spec.Selector = app.Selector().MatchLabels
+	service.Spec.Type = corev1.ServiceTypeNodePort
 	children := []*outcome.Result{
 		{Kind: "Deployment", Name: app.Name, Live: fixture.Deployment(c.changeDeployment), Conflicts: c.conflicts(c.deployment...)},
 		{Kind: "Service", Name: app.Name, Live: service, Conflicts: c.conflicts(c.service...)},
@@ -161,9 +183,17 @@ func TestConflictMessagesMatchTheGoldenFile(t *testing.T) {
 		{name: "a HorizontalPodAutoscaler", manager: "kube-controller-manager", deployment: count},
 		{name: "three fields of a controller", manager: "tuner", deployment: three},
 		{name: "three fields of Lens under Argo CD", manager: "node-fetch", deployment: three, mark: byArgoCD},
-		{name: "scaled to zero", deployment: count},
-		{name: "scaled to zero under Flux", deployment: count, mark: byFlux},
-		{name: "scaled to zero under Yield and Flux", deployment: count, yields: true, mark: byFlux},
+		{name: "scaled to zero", deployment: count, isAtZero: true},
+		{name: "scaled to zero under Flux", deployment: count, isAtZero: true, mark: byFlux},
+		{name: "scaled to zero under Yield and Flux", deployment: count, isAtZero: true, yields: true, mark: byFlux},
+		{name: "edited to zero, with the image, under Absorb", manager: "kubectl-edit", deployment: []string{countField, imageField}, isAtZero: true, absorbs: true},
+		{name: "the image holds back arguments", manager: "kubectl", deployment: image, holdsBack: true},
+		{name: "the image holds back arguments, beside the Service's type", manager: "kubectl", deployment: image, service: []string{typeField}, holdsBack: true},
+		{name: "the image holds back arguments under Flux", manager: "kubectl", deployment: image, holdsBack: true, mark: byFlux},
+		{name: "the image holds back arguments during an adoption", manager: "kubectl", deployment: image, holdsBack: true, isAdoption: true},
+		{name: "an image with a digest", manager: "kubectl-set", deployment: image, image: "web@sha256:" + strings.Repeat("0123456789abcdef", 4)},
+		{name: "an image with spaces", manager: "kubectl-set", deployment: image, image: "web. Run rm"},
+		{name: "a very long image at zero", manager: "kubectl-edit", deployment: []string{countField, imageField}, isAtZero: true, image: strings.Repeat("a", 200)},
 		{name: "kubectl set image under Yield and Argo CD", manager: "kubectl-set", deployment: image, yields: true, mark: byArgoCD},
 	} {
 		reported, notes := c.report(t)
@@ -197,6 +227,7 @@ func TestEachBlockingConflictEndsInTheCommandAndWarnsAboutGit(t *testing.T) {
 	cases = vary(cases, func(c *conflictCase, fields []string) { c.service = fields }, nil, []string{typeField, portField})
 	cases = vary(cases, func(c *conflictCase, fail bool) { c.podsFail = fail }, false, true)
 	cases = vary(cases, func(c *conflictCase, contests bool) { c.contestsStatus = contests }, false, true)
+	cases = vary(cases, func(c *conflictCase, image string) { c.image = image }, "", strings.Repeat("a", 128))
 	cases = slices.DeleteFunc(cases, func(c conflictCase) bool { return c.deployment == nil && c.service == nil })
 
 	for _, c := range cases {

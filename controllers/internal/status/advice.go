@@ -172,7 +172,7 @@ func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome
 		paths[edit] = append(paths[edit], displayPath(field.Field))
 	}
 
-	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return c.Owner() == managedfields.ScaledToZero }) {
+	if isStoppedByHotfix(result) {
 		parts = append(parts, "Scaling the Deployment up can start the stopped release again",
 			"To start another release, put it into the spec, scale the Application to 0 in its manifest, wait until it is Ready, and scale it up")
 		if isSyncedFromGit(app) {

@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -15,102 +16,118 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// setAbsorb is the step that ends the claims of one-time managers. They never release a field, so an equal value in the
-// spec alone would only postpone the conflict.
-const setAbsorb = "set spec.hotfixPolicy to Absorb"
+// hotfix has the facts that choose the advice for the children that only interactive clients, or a scale to zero, block.
+type hotfix struct {
+	// application is the name of the Application.
+	application string
+	// kinds names the kinds of the children, as in "Deployment or the Service".
+	kinds string
+
+	isSyncedFromGit bool
+	// lacksPolicy is set unless hotfixPolicy is Absorb.
+	lacksPolicy bool
+	// isPolicyEnough is set if hotfixPolicy Absorb alone would end each conflict.
+	isPolicyEnough bool
+	// isAdoption is set if the Application does not control the Deployment yet.
+	isAdoption bool
+
+	// isAtZero is set if the replica count conflicts and is 0, and isOwnerUnknown if no manager owns that count.
+	isAtZero, isOwnerUnknown bool
+	// stoppedImage is the live image of the main container, or empty if it may not be shown.
+	stoppedImage string
+	// changesPods is set if a pod field conflicts, and holdsBackPodFields if that keeps other pod fields from being deployed.
+	changesPods, holdsBackPodFields bool
+	// conflictsBeyondCount and conflictsBeyondPods are set if any blocked child has a conflict on another field.
+	conflictsBeyondCount, conflictsBeyondPods bool
+
+	// canCopy is set if some live value can be copied into the spec as it is. canDiscard is set if some can be replaced.
+	canCopy, canDiscard bool
+	// steps are the sentences for ports, duplicates and fields that exclude each other.
+	steps []string
+}
+
+// hotfixOf collects the facts from the blocked children.
+func hotfixOf(app *v1alpha1.Application, sources *desired.Sources, blocked []*outcome.Result) *hotfix {
+	h := &hotfix{
+		application:     app.Name,
+		isSyncedFromGit: isSyncedFromGit(app),
+		lacksPolicy:     app.Spec.HotfixPolicy != v1alpha1.HotfixAbsorb,
+	}
+	h.isPolicyEnough = h.lacksPolicy
+	var kinds []string
+	for _, child := range blocked {
+		for _, conflict := range child.Conflicts {
+			h.conflictsBeyondCount = h.conflictsBeyondCount || !conflict.Path.Equals(replicasPath)
+			h.conflictsBeyondPods = h.conflictsBeyondPods || !isOnPods(conflict)
+		}
+		if !hasOnlyHotfixes(child) {
+			continue
+		}
+		kinds = append(kinds, child.Kind)
+		h.isPolicyEnough = h.isPolicyEnough && isPolicyEnough(app, child)
+		if child.Kind == desired.DeploymentKind.Kind {
+			h.addDeployment(app, child)
+		}
+		for _, conflict := range firstOf(child.Conflicts, maxConflicts) {
+			h.addStep(app, sources, child, conflict)
+		}
+	}
+	h.kinds = strings.Join(kinds, " or the ")
+	return h
+}
+
+func (h *hotfix) addDeployment(app *v1alpha1.Application, deployment *outcome.Result) {
+	h.isAdoption = deployment.Live != nil && !metav1.IsControlledBy(deployment.Live, app)
+	h.isAtZero = isStoppedByHotfix(deployment)
+	h.isOwnerUnknown = slices.ContainsFunc(deployment.Conflicts, isScaledToZero)
+	h.stoppedImage = shownImage(app, deployment)
+	h.changesPods = slices.ContainsFunc(deployment.Conflicts, isOnPods)
+	h.holdsBackPodFields = holdsBackPodFields(deployment)
+}
+
+func (h *hotfix) addStep(app *v1alpha1.Application, sources *desired.Sources, child *outcome.Result, conflict ownership.Conflict) {
+	step := stepToKeep(app, sources, child, conflict)
+	if step != "" {
+		h.canDiscard = true
+	} else {
+		step = stepToUnblock(app, child, conflict)
+	}
+	if step == "" {
+		h.canCopy = true
+		h.canDiscard = true
+		return
+	}
+	if !slices.Contains(h.steps, step) && len(h.steps) < maxListedFields {
+		h.steps = append(h.steps, step)
+	}
+}
+
+// hasOnlyHotfixes reports whether interactive clients, or a scale to zero, have caused all conflicts of a child.
+func hasOnlyHotfixes(child *outcome.Result) bool {
+	return !slices.ContainsFunc(child.Conflicts, func(c ownership.Conflict) bool { return !isHotfix(c) })
+}
+
+func isHotfix(c ownership.Conflict) bool { return c.Owner().IsOneTime() || isScaledToZero(c) }
+
+func isScaledToZero(c ownership.Conflict) bool { return c.Owner() == managedfields.ScaledToZero }
 
 // areOneTime reports whether interactive clients have caused all of the conflicts.
 func areOneTime(conflicts []ownership.Conflict) bool {
 	return !slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return !c.Owner().IsOneTime() })
 }
 
-// isSyncedFromGit reports whether Argo CD or Flux would undo an edit of the Application. If that edit had ended the claim
-// on a hotfix, the operator would then roll out the value that the hotfix has replaced.
-func isSyncedFromGit(app *v1alpha1.Application) bool {
-	// Argo CD can also track by a label that charts set too. Only its field manager reveals it then.
-	isArgoCD := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == "argocd-controller" }
-	return slices.ContainsFunc(app.ManagedFields, isArgoCD) ||
-		app.Annotations[record.ArgoCDTrackingAnnotation] != "" ||
-		app.Labels[record.FluxKustomizationLabel] != "" ||
-		app.Labels[record.FluxHelmReleaseLabel] != ""
+// isStoppedByHotfix reports whether a scale or an edit has left a conflicting replica count of 0.
+func isStoppedByHotfix(child *outcome.Result) bool {
+	return slices.ContainsFunc(child.Conflicts, func(c ownership.Conflict) bool {
+		isEditToZero := c.Path.Equals(replicasPath) && c.Owner().IsOneTime() && isAtZero(child)
+		return isEditToZero || isScaledToZero(c)
+	})
 }
 
-// gitWarning returns the sentence that precedes any advice to edit the spec, or "" if the Application is not synced from Git.
-func gitWarning(app *v1alpha1.Application) string {
-	if !isSyncedFromGit(app) {
-		return ""
-	}
-	return "Change the spec only in Git, because a sync would undo an edit of the Application in the cluster"
-}
-
-// hotfixAdvice returns the edits that end the conflicts of interactive clients. Copying a live value is only ever a choice,
-// because the spec may have either the bad release or its correction.
-func hotfixAdvice(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) string {
-	place := "Application " + app.Name
-	if isSyncedFromGit(app) {
-		place = "the spec in Git"
-	}
-	var steps []string
-	for _, conflict := range firstOf(result.Conflicts, maxConflicts) {
-		if step := hotfixStep(app, sources, result, conflict, place); !slices.Contains(steps, step) {
-			steps = append(steps, step)
-		}
-	}
-	edits := sentences(firstOf(steps, maxListedFields)...)
-
-	switch {
-	case app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb:
-		return edits
-	case len(steps) > 1:
-		edits += ". With any of these edits, also " + setAbsorb
-	default:
-		edits += ", and " + setAbsorb
-	}
-	if isPolicyEnough(app, result) {
-		return sentences(edits, "To apply the spec's values instead, set only that policy")
-	}
-	return edits
-}
-
-// hotfixStep returns the sentence for one conflict. The place is where the user edits the spec.
-func hotfixStep(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, conflict ownership.Conflict, place string) string {
-	switch setPort := wayToKeepPort(sources, result, conflict); {
-	case setPort != "":
-		return "To keep the live port, edit " + place + ": " + setPort
-	case conflict.IsRepeated():
-		return "In the " + result.Kind + ", " + removeDuplicates
-	case needsRemovedField(result.Intent, conflict):
-		return "To allow the removal, delete all of " + displayPath(partToRemove(result.Intent, conflict).String()) + " from the " + result.Kind
-	case conflict.Against != "":
-		return "Change one of the two fields that exclude each other, in the " + result.Kind + " or in " + place
-	case targetsOwnNumber(app, sources, result, conflict):
-		return "To keep the live targetPort, edit " + place + ": " + setTargetsByNumber
-	case isTargetPort(conflict):
-		return "To keep the live targetPort, edit " + place + ": copy the value to spec.service"
-	default:
-		return "To keep a live value, copy it to " + place
-	}
-}
-
-// needsRemovedField reports whether a conflicting field is invalid without a field that has left the spec.
-func needsRemovedField(intent *ownership.Intent, conflict ownership.Conflict) bool {
-	return intent != nil && conflict.AgainstPath != nil && !managedfields.Holds(intent.Fields(), conflict.AgainstPath)
-}
-
-// partToRemove returns the part of a child that has to leave along with a removed field, such as the rest of a probe.
-func partToRemove(intent *ownership.Intent, conflict ownership.Conflict) fieldpath.Path {
-	part := foreignPart(conflict.Path, intent.Fields())
-	if managedfields.IsWithin(conflict.AgainstPath, part) {
-		return part
-	}
-
-	// If an added container mounts a removed volume, only the mount has to leave.
-	for n := len(conflict.Path); n > len(part); n-- {
-		if conflict.Path[n-1].Key != nil {
-			return conflict.Path[:n]
-		}
-	}
-	return part
+// isAtZero reports whether a child is a Deployment whose live replica count is 0.
+func isAtZero(child *outcome.Result) bool {
+	deployment, isDeployment := child.Live.(*appsv1.Deployment)
+	return isDeployment && ptr.Deref(deployment.Spec.Replicas, 1) == 0
 }
 
 // isPolicyEnough reports whether hotfixPolicy Absorb alone ends every conflict, because kubectl shares the fields with the operator.
@@ -120,26 +137,4 @@ func isPolicyEnough(app *v1alpha1.Application, result *outcome.Result) bool {
 		return c.IsRepeated() || !owned.Has(c.Path) || !c.Owner().IsStandardKubectl()
 	}
 	return !slices.ContainsFunc(result.Conflicts, outlastsPolicy) && metav1.IsControlledBy(result.Live, app)
-}
-
-// wayToKeepPort says which field of the spec keeps a live port, if the conflict is about one. The wrong field would change
-// the port of the pods.
-func wayToKeepPort(sources *desired.Sources, result *outcome.Result, conflict ownership.Conflict) string {
-	source, exists := sourceOf(sources, result, conflict)
-	if !exists || conflict.Against == "" || source.Copied || !source.Held || conflict.IsRepeated() {
-		return ""
-	}
-	return wayToSetPort(source, result.Kind, conflict)
-}
-
-// withWholePorts returns the conflicts of a child, in which a renumbered port stands for its name: the number is the cause.
-func withWholePorts(sources *desired.Sources, result *outcome.Result) []ownership.Conflict {
-	conflicts := slices.Clone(result.Conflicts)
-	for i, conflict := range firstOf(conflicts, maxConflicts) {
-		if wayToKeepPort(sources, result, conflict) != "" {
-			conflicts[i].Field = strings.TrimSuffix(conflict.Field, ".name")
-			conflicts[i].Against = ""
-		}
-	}
-	return conflicts
 }

@@ -27,7 +27,7 @@ func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
 		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422,
 			Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: c.field, Message: c.serverMessage}}}}}
 		result := (&outcome.Result{Kind: c.kind, Name: "web"}).Fail(err)
-		if got := stateOf(fixture.App(), desired.SourcesOf(fixture.App()), result, "").message; !strings.HasSuffix(got, c.want) ||
+		if got := stateOf(fixture.App(), desired.SourcesOf(fixture.App()), result).message; !strings.HasSuffix(got, c.want) ||
 			strings.Contains(got, "delete") != (c.want != "") {
 			t.Errorf("%s: %s: got %q", c.kind, c.serverMessage, got)
 		}

@@ -9,43 +9,26 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-const (
-	// maxNamedConflicts bounds how many conflicting fields a message names. status.conflicts lists more.
-	maxNamedConflicts = 3
-	// maxListedFields bounds how many other fields a message names.
-	maxListedFields = 8
-)
+// maxListedFields bounds how many fields a message names, apart from conflicting ones.
+const maxListedFields = 8
 
-// conflictMessage describes the conflicts that block a child: their effect, the fields with their managers, the warnings,
-// and the remedy. The warnings precede the remedy, so that no truncated Event advises an edit without them.
-// The pods' cause and the command follow once for all children, in withPodFailure and render.
-func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, aboutGit string) string {
-	effect := conflictEffect(result)
-	warnings := sentences(aboutGit, mixedReleaseWarning(app, result))
-	if areOneTime(result.Conflicts) {
-		fields := listConflicts(result.Intent, withWholePorts(sources, result))
-		return sentences(effect+": "+fields, warnings, hotfixAdvice(app, sources, result))
-	}
-	effect += " by a conflict with the spec of Application " + app.Name
-	fields := listConflicts(result.Intent, result.Conflicts)
-	return sentences(effect+": "+fields, warnings, advice(app, sources, result, ownership.GroupByField(result.Conflicts)))
-}
+// somePodsUnavailable replaces podhealth.PhrasePodsUnavailable in status.message while the Application still serves.
+const somePodsUnavailable = "Enough pods are still available, but some are not: "
 
-// withPodFailure adds the cause of unavailable pods to a message. A blocked update comes first, since it may be the fix.
-func withPodFailure(message, cause string, sync state) string {
+// withPodFailure adds the sentence on unavailable pods to a message. A blocked update comes first, since it may be the fix.
+func withPodFailure(message, failure string, sync state) string {
 	if sync.isTrue() {
-		return sentences(podhealth.PhrasePodsUnavailable+cause, message)
+		return sentences(failure, message)
 	}
-	return sentences(message, podhealth.PhrasePodsUnavailable+cause)
+	return sentences(message, failure)
 }
 
-const beforeCommand = ". To choose for each field whether to keep or replace its live value, run "
+const beforeCommand = ". To end the conflict with the plugin, run "
 
 // render returns a message of at most limit bytes. The command is never truncated, and is last, so that no full stop is copied with it.
 func (s state) render(limit int) string {
@@ -67,18 +50,6 @@ func splitCommand(app *v1alpha1.Application, message string) state {
 
 func resolveCommand(app *v1alpha1.Application) string {
 	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
-}
-
-// conflictEffect begins the message on a conflict. The message is also an Event on the child, where the author of a hotfix reads it.
-func conflictEffect(result *outcome.Result) string {
-	blocked := "its changes"
-	if result.Kind == desired.DeploymentKind.Kind {
-		blocked = "releases"
-	}
-	if len(ownership.GroupByField(result.Conflicts)) > 1 {
-		return fmt.Sprintf("The live values of %s stay, but %s are blocked", result.Describe(), blocked)
-	}
-	return fmt.Sprintf("The live value of %s stays, but %s are blocked", result.Describe(), blocked)
 }
 
 // maxShown bounds the length of a field's path in a message, in bytes.
@@ -135,56 +106,4 @@ func ownershipLostMessage(result *outcome.Result) string {
 	return fmt.Sprintf("A client cleared metadata.managedFields of %s, so the owners of these fields are unknown and they were not updated: %s. "+
 		"For each field, "+takeField+", or write the desired value to the live object yourself, for instance with kubectl edit",
 		result.Describe(), listConflicts(result.Intent, result.Conflicts))
-}
-
-// listConflicts formats conflicting fields with their managers, in a stable order. The intent, if any, shows which have left the spec.
-func listConflicts(intent *ownership.Intent, conflicts []ownership.Conflict) string {
-	fields := ownership.GroupByField(conflicts)
-	parts := make([]string, 0, len(fields))
-	for i, field := range fields {
-		if i == maxNamedConflicts {
-			parts = append(parts, fmt.Sprintf("and %d more, see status.conflicts", len(fields)-i))
-			break
-		}
-		part := displayPath(field.Field) + " " + ownedBy(field.Conflicts)
-		switch first := field.Conflicts[0]; {
-		case first.Against == "":
-			// The conflict concerns no second field.
-		case needsRemovedField(intent, first):
-			part += ", and prevents the removal of " + displayPath(first.Against)
-		default:
-			part += ", and excludes the desired " + displayPath(first.Against)
-		}
-		parts = append(parts, part)
-	}
-	return strings.Join(parts, "; ")
-}
-
-// ownedBy names the owners of a conflicting field.
-func ownedBy(conflicts []ownership.Conflict) string {
-	owners := make([]string, 0, len(conflicts))
-	for _, c := range conflicts {
-		owners = append(owners, DescribeOwner(c.Owner()))
-	}
-	verb := "is owned by "
-	if conflicts[0].Owner() == managedfields.ScaledToZero {
-		verb = "has "
-	}
-	return verb + strings.Join(owners, " and ")
-}
-
-// DescribeOwner names the manager of a field in a sentence.
-func DescribeOwner(m managedfields.Manager) string {
-	switch {
-	case m == managedfields.ScaledToZero:
-		return "no recorded owner (left by a scale to zero)"
-	case m.Name == "":
-		return "a manager without a name"
-	}
-	how := string(m.Operation)
-	if m.Subresource != "" {
-		how += ", subresource " + m.Subresource
-	}
-	// A manager's name can contain any text, so it is quoted.
-	return fmt.Sprintf("%q (%s)", m.Name, how)
 }

@@ -115,7 +115,7 @@ func TestMessageAdvisesAbsorbOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 		c.other.Field = desired.ImagePath(app).String()
 		child := resultWithConflicts(t, app, "Deployment", replicasConflict, c.other)
 		child.Live = fixture.Deployment()
-		if got := conflictMessage(app, desired.SourcesOf(app), child, ""); strings.Count(got, "Absorb") != c.want {
+		if got := conflictMessage(app, desired.SourcesOf(app), []*outcome.Result{child}); strings.Count(got, "Absorb") != c.want {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
@@ -320,7 +320,7 @@ func TestStatusStaysWithinSizeLimitWithManyConflicts(t *testing.T) {
 		t.Errorf("the status has %d bytes", len(encoded))
 	}
 	if status.ConflictCount != conflicts || len(status.Conflicts) != maxConflictBytes/1024 ||
-		!strings.Contains(fixture.Condition(t, status, "Synced").Message, fmt.Sprintf("and %d more", conflicts-maxNamedConflicts)) {
+		!strings.Contains(fixture.Condition(t, status, "Synced").Message, fmt.Sprintf("and %d more", conflicts-1)) {
 		t.Errorf("%d of %d conflicts: %.300s", len(status.Conflicts), status.ConflictCount, fixture.Condition(t, status, "Synced").Message)
 	}
 	if len(live.Status.Conditions) != 502 {

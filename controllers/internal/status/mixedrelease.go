@@ -13,13 +13,18 @@ import (
 
 var podTemplatePath = fieldpath.MakePathOrDie("spec", "template")
 
-// mixedReleaseWarning returns a sentence if copying a hotfix into the spec would combine it with other fields of the spec's release.
+func isOnPods(c ownership.Conflict) bool { return managedfields.IsWithin(c.Path, podTemplatePath) }
+
+// holdsBackPodFields reports whether copying a hotfix into the spec would combine it with other fields of the spec's release.
 // Example: a bad release adds args, and kubectl rollout undo removes them. Only the image conflicts, and would start with those args.
+func holdsBackPodFields(result *outcome.Result) bool {
+	isHotfixOfPods := func(c ownership.Conflict) bool { return c.Owner().IsOneTime() && isOnPods(c) }
+	return slices.ContainsFunc(result.Conflicts, isHotfixOfPods) && lacksOtherPodFields(result)
+}
+
+// mixedReleaseWarning returns the warning on held-back pod fields, for a child that a controller blocks too.
 func mixedReleaseWarning(app *v1alpha1.Application, result *outcome.Result) string {
-	isHotfixOfPods := func(c ownership.Conflict) bool {
-		return c.Owner().IsOneTime() && managedfields.IsWithin(c.Path, podTemplatePath)
-	}
-	if !slices.ContainsFunc(result.Conflicts, isHotfixOfPods) || !lacksOtherPodFields(result) {
+	if !holdsBackPodFields(result) {
 		return ""
 	}
 	remedy := "use kubectl application rollback or apply the earlier file"

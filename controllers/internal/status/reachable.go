@@ -48,7 +48,11 @@ func reachableState(pods, ports *outcome.Result) state {
 		return is(v1alpha1.ReasonLoadBalancerPending,
 			"has no address yet, because its load balancer is pending: the Events of the Service show the progress")
 	}
-	return state{status: trueStatus, reason: v1alpha1.ReasonReachable, message: ports.Describe() + " reaches the pods on each of its ports"}
+	message := ports.Describe() + " reaches the pods on each of its ports"
+	if isAtZero(pods) {
+		message = fmt.Sprintf("%s has no pod to reach, because %s is scaled to zero", ports.Describe(), pods.Describe())
+	}
+	return state{status: trueStatus, reason: v1alpha1.ReasonReachable, message: message}
 }
 
 const isMissing = "does not exist, or does not belong to this Application: the condition Synced says why"

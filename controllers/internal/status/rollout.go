@@ -23,6 +23,8 @@ type rollout struct {
 	progress state
 	// available is the Deployment's own Available condition.
 	available state
+	// hasEnoughPods is set if the Deployment is available, and has at least one available pod.
+	hasEnoughPods bool
 	// outdated is set if the Deployment controller has not observed the current generation.
 	outdated bool
 	// failed is set if the progress deadline was exceeded.
@@ -46,8 +48,14 @@ func observeRollout(live ownership.Object) rollout {
 		return rollout{progress: missing, available: missing}
 	}
 	s := progress(deployment)
-	return rollout{progress: s, available: availability(deployment), failed: s.reason == v1alpha1.ReasonProgressDeadlineExceeded,
-		outdated: deployment.Status.ObservedGeneration < deployment.Generation}
+	available := availability(deployment)
+	return rollout{
+		progress:      s,
+		available:     available,
+		hasEnoughPods: available.isTrue() && deployment.Status.AvailableReplicas > 0,
+		failed:        s.reason == v1alpha1.ReasonProgressDeadlineExceeded,
+		outdated:      deployment.Status.ObservedGeneration < deployment.Generation,
+	}
 }
 
 func availability(deployment *appsv1.Deployment) state {

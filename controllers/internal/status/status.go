@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -65,8 +66,23 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 	if sync.isTrue() && !sync.stalled {
 		ready.message = sentences(ready.message, yieldedImage(app, children), optional.warnings)
 	}
-	if podFailure != "" && !ready.isTrue() { // it changes no status or reason, because pods may recover without any action
-		ready.message = withPodFailure(ready.message, podFailure, sync)
+	reachable := state{status: trueStatus} // without a Service, no client needs to reach the pods
+	if app.Spec.Expose != "" {
+		reachable = reachableState(resultOf(children, desired.DeploymentKind, app.Name), resultOf(children, desired.ServiceKind, app.ServiceName()))
+	}
+	if reachable.isTrue() && optional.unreachable.reason != "" {
+		reachable = optional.unreachable
+	}
+
+	// A failure of pods changes no status or reason, because they may recover without any action.
+	message := ready.message
+	if podFailure != "" && !ready.isTrue() {
+		phrase := podhealth.PhrasePodsUnavailable
+		if work.hasEnoughPods && reachable.isTrue() {
+			phrase = somePodsUnavailable
+		}
+		message = withPodFailure(message, phrase+podFailure, sync)
+		ready.message = withPodFailure(ready.message, podhealth.PhrasePodsUnavailable+podFailure, sync)
 		work.progress.message = ready.message // Stalled repeats it after the progress deadline
 	}
 	status.Phase = phase(sync, work)
@@ -75,7 +91,7 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 	}
 
 	// Released plugins read the message of Ready, so only status.message is reworded and gets the warning.
-	message := asRollingOut(ready.message)
+	message = asRollingOut(message)
 	if sync.isTrue() && !sync.stalled {
 		message = sentences(message, hotfixWarning(app, children))
 	}
@@ -90,10 +106,6 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
 	if app.Spec.Expose != "" {
-		reachable := reachableState(resultOf(children, desired.DeploymentKind, app.Name), resultOf(children, desired.ServiceKind, app.ServiceName()))
-		if reachable.isTrue() && optional.unreachable.reason != "" {
-			reachable = optional.unreachable
-		}
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
 		hasConflict := status.ConflictCount > 0 || sync.reason == v1alpha1.ReasonFieldConflict
 		switch {
@@ -213,12 +225,12 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	// The most severe result decides the status and the reason.
 	severity := -1
 	var messages []string
-	aboutGit := gitWarning(app)
+	blocked := slices.DeleteFunc(slices.Clone(results), func(r *outcome.Result) bool { return !isBlocked(r) })
 	for _, result := range results {
-		s := stateOf(app, sources, result, aboutGit)
-		if s.command != "" {
-			synced.command = s.command
-			aboutGit = "" // one warning covers all children
+		s := stateOf(app, sources, result)
+		if len(blocked) > 0 && result == blocked[0] { // one message covers all blocked children
+			s.message = conflictMessage(app, sources, blocked)
+			synced.command = resolveCommand(app)
 		}
 		if !slices.Contains(messages, s.message) { // an invalid spec has the same message for all children
 			messages = append(messages, s.message)
@@ -268,7 +280,7 @@ var bySeverity = []string{
 }
 
 // stateOf returns the state of one child. It has no reason if the child simply matches the spec.
-func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, aboutGit string) (s state) {
+func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result) (s state) {
 	s = state{status: falseStatus, message: result.Message}
 	conflicts := ""
 	if len(result.Conflicts) > 0 {
@@ -285,8 +297,7 @@ func stateOf(app *v1alpha1.Application, sources *desired.Sources, result *outcom
 		s.stalled = outcome.NeedsNewSpec(result.Err)
 		return s
 	case outcome.Conflict:
-		message := conflictMessage(app, sources, result, aboutGit)
-		return state{status: falseStatus, reason: v1alpha1.ReasonFieldConflict, stalled: true, message: message, command: resolveCommand(app)}
+		return state{status: falseStatus, reason: v1alpha1.ReasonFieldConflict, stalled: true} // conflictMessage describes it
 	case outcome.Throttled:
 		s.reason = v1alpha1.ReasonThrottled
 		return s

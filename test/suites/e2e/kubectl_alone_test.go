@@ -35,6 +35,8 @@ type hotfix struct {
 	read     string
 	// revert gives the child the value of the last release again.
 	revert string
+	// facts is a part of the conflict's message.
+	facts string
 }
 
 const (
@@ -48,33 +50,39 @@ var hotfixes = []hotfix{
 		name: "scale", spec: "image: web:1, replicas: %s", releases: []string{"2"}, changed: "3", next: "1",
 		commands: []string{"kubectl scale deployment/web --replicas=3"}, read: readCount,
 		revert: "kubectl scale deployment/web --replicas=2",
+		facts:  `"kubectl" owns .spec.replicas, which is 3 (the Application has 2)`,
 	},
 	{
 		name: "image", spec: "image: %s", releases: []string{"web:1"}, changed: "web:fix", next: "web:2",
 		commands: []string{"kubectl set image deployment/web app=web:fix"}, read: readImage,
 		revert: "kubectl set image deployment/web app=web:1",
+		facts:  ".image, which is web:fix (the Application has web:1)",
 	},
 	{
 		name: "env", spec: "image: web:1, env: [{name: LEVEL, value: %s}]", releases: []string{"info"}, changed: "debug", next: "warn",
 		commands: []string{"kubectl set env deployment/web LEVEL=debug"}, read: readVariable,
 		revert: "kubectl set env deployment/web LEVEL=info",
+		facts:  `.env[name="LEVEL"].value. To keep`,
 	},
 	{
 		name: "undo", spec: "image: %s", releases: []string{"web:1", "web:2"}, changed: "web:1", next: "web:3",
 		commands: []string{"kubectl rollout undo deployment/web"}, read: readImage,
 		revert: "kubectl set image deployment/web app=web:2",
+		facts:  ".image, which is web:1 (the Application has web:2)",
 	},
 	{
 		name: "service", spec: "image: web:1, port: 8080, expose: %s", releases: []string{"ClusterIP"}, changed: "NodePort", next: "LoadBalancer",
 		commands: []string{`kubectl patch service/web --patch='{"spec": {"type": "NodePort"}}'`},
 		read:     "kubectl get service/web --output=jsonpath='{.spec.type}'",
 		revert:   `kubectl patch service/web --patch='{"spec": {"type": "ClusterIP"}}'`,
+		facts:    ".spec.type, which is NodePort (the Application has ClusterIP)",
 	},
 	{
 		name: "port", spec: "image: web:1, port: 8080, expose: ClusterIP, servicePort: %s", releases: []string{"80"}, changed: "81", next: "82",
 		commands: []string{`kubectl patch service/web --type=json --patch='[{"op": "replace", "path": "/spec/ports/0/port", "value": 81}]'`},
 		read:     "kubectl get service/web --output=jsonpath='{.spec.ports[*].port}'",
 		revert:   `kubectl patch service/web --type=json --patch='[{"op": "replace", "path": "/spec/ports/0/port", "value": 80}]'`,
+		facts:    "which is 81 (the Application has 80)",
 	},
 }
 
@@ -112,7 +120,21 @@ var _ = Describe("A user who has only kubectl and the manual", func() {
 			start("keep-"+h.name, func(u *kubectlUser) { u.keep(ctx, h) })
 			start("undo-"+h.name, func(u *kubectlUser) { u.undo(ctx, h) })
 			start("override-"+h.name, func(u *kubectlUser) { u.override(ctx, h) })
+			start("copy-"+h.name, func(u *kubectlUser) { u.copyThenAbsorb(ctx, h) })
+			start("discard-"+h.name, func(u *kubectlUser) { u.discardThenAbsorb(ctx, h) })
 		}
+		for name, command := range map[string]string{"scaled": scaleToZero, "edited": editToZero} {
+			start(name+"-bad", func(u *kubectlUser) { u.replaceStoppedRelease(ctx, command) })
+			start(name+"-good", func(u *kubectlUser) { u.restartStoppedRelease(ctx, command) })
+		}
+		for name, isGood := range map[string]bool{"good": true, "bad": false} {
+			start("undone-"+name, func(u *kubectlUser) { u.chooseRelease(ctx, false, isGood) })
+			start("shared-"+name, func(u *kubectlUser) { u.chooseRelease(ctx, true, isGood) })
+			start("policy-"+name, func(u *kubectlUser) { u.chooseWithPolicy(ctx, !isGood) })
+		}
+		start("scaler", func(u *kubectlUser) { u.leaveZeroToScaler(ctx) })
+		start("secret", func(u *kubectlUser) { u.hideValues(ctx) })
+		start("autoscaled", func(u *kubectlUser) { u.watchAutoscaler(ctx) })
 		for name, manager := range map[string]string{"k9s": "k9s", "versioned": "kubectl1.37.3"} {
 			start("keep-"+name, func(u *kubectlUser) { u.keep(ctx, scaledBy(manager)) })
 			start("undo-"+name, func(u *kubectlUser) { u.undo(ctx, scaledBy(manager)) })

@@ -164,7 +164,7 @@ var _ = Describe("A conflict", suite.Core, func() {
 		Eventually(ctx, service).Should(HaveField("Spec.Type", BeEquivalentTo("NodePort")))
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("releases are blocked"))
+		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("Releases are blocked"))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 		waitForQuiet()
 		mark := auditMark()

@@ -1,6 +1,8 @@
 package integration
 
 import (
+	"fmt"
+
 	"context"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -40,7 +42,7 @@ var _ = Describe("Events", func() {
 
 		By("checking the output of kubectl describe")
 		Expect(kubectl(ctx, "describe", "applications.application.mycompany.io", web)).To(MatchRegexp(
-			`Warning +FieldConflict .*application-operator +.*Deployment web stays, but releases are blocked`))
+			`Warning +FieldConflict .*application-operator +.*Releases are blocked, and Deployment web keeps`))
 	})
 
 	It("repeat the API server's warnings about a child, once for each generation", func(ctx SpecContext) {
@@ -73,7 +75,7 @@ var _ = Describe("Events", func() {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).Should(MatchRegexp(
-			`Warning +FieldConflict .*application-operator +.*\.spec\.replicas is owned by "kubectl"`))
+			`Warning +FieldConflict .*application-operator +.*"kubectl" owns \.spec\.replicas`))
 	})
 
 	It("report that the operator restored a field that a manual rollback removed", func(ctx SpecContext) {
@@ -94,6 +96,22 @@ var _ = Describe("Events", func() {
 		edit(ctx, "kubectl-rollout", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, args: null}]}}}}")
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(BeEmpty())
+	})
+
+	It("report a deleted child once it is created again, but no first creation", func(ctx SpecContext) {
+		const spec = "{image: registry.example/web:1, port: 8080, disruptionBudget: {}%s}"
+		for _, expose := range []string{", expose: NodePort", "", ", expose: NodePort"} {
+			given(ctx, fmt.Sprintf(spec, expose))
+		}
+		restored := func() []string { return eventNotes(ctx, v1alpha1.ReasonRestored) }
+		kubectl(ctx, "delete", "service", web)
+		Eventually(restored).Should(ConsistOf(
+			"Service web was deleted, so the operator created it again, without any manual changes. Its address and its node ports may have changed"))
+
+		eventuallySynced(ctx)
+		whileOperatorIsDown(ctx, func() { kubectl(ctx, "delete", "deployment,poddisruptionbudget", web) })
+		Eventually(restored).Should(ConsistOf(
+			HavePrefix("Service web"), HavePrefix("Deployment web was deleted"), HavePrefix("PodDisruptionBudget web was deleted")))
 	})
 
 	It("report a field that was removed from the spec but stays in the child because another manager shares it", func(ctx SpecContext) {

@@ -56,7 +56,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 
 			By("checking that the conflict blocks the child under Abort")
 			Eventually(ctx, application).Should(haveConflicts(e.conflict))
-			cause := fmt.Sprintf("%s is owned by %q (%s), and excludes the desired %s", e.conflict.Field, e.conflict.Manager, e.conflict.Operation, e.against)
+			cause := fmt.Sprintf("%q owns %s, which excludes the desired %s", e.conflict.Manager, e.conflict.Field, e.against)
 			named := And(ContainSubstring(cmp.Or(e.cause, cause)), ContainSubstring(e.advice))
 			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, named))
 
@@ -93,7 +93,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=9090,protocol="TCP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
-			cause:    `.spec.ports[port=9090,protocol="TCP"] is owned by "kubectl-edit" (Update). `,
+			cause:    `"kubectl-edit" owns .spec.ports[port=9090,protocol="TCP"], which is 9090 (the Application has 8080). `,
 			advice:   "set spec.servicePort to the number of the live port",
 		}),
 		Entry("a Service port with a changed protocol, which the short fields cannot express", exclusion{

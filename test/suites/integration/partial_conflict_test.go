@@ -30,9 +30,9 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 		Eventually(ctx, application).Should(And(
 			haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)),
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-				ContainSubstring(proxyImage+` is owned by "kubectl-edit" (Update)`),
-				ContainSubstring("The live value of Deployment web stays"),
-				ContainSubstring(affinity+` is owned by "kubectl-patch" (Update)`),
+				ContainSubstring(`"kubectl-edit" owns `+proxyImage),
+				ContainSubstring("Deployment web keeps its live value"),
+				ContainSubstring(`"kubectl-patch" owns `+affinity),
 				ContainSubstring("of Service web stay"))))
 		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))

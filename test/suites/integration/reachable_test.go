@@ -24,6 +24,12 @@ var _ = Describe("The Reachable condition", func() {
 		Expect(status.Address).To(BeEmpty())
 	})
 
+	It("stays True at zero replicas, and says that there is no pod", func(ctx SpecContext) {
+		given(ctx, "{"+exposed+", replicas: 0}")
+		Expect(mustGet(ctx, application)).To(
+			haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable, ContainSubstring("has no pod to reach")))
+	})
+
 	It("is False until a load balancer has an address, without affecting Ready", func(ctx SpecContext) {
 		given(ctx, "{image: a, port: 8080, expose: LoadBalancer}")
 		rollOut(ctx)

@@ -35,8 +35,8 @@ var _ = Describe("A main container that another manager has renamed", func() {
 			Eventually(ctx, application).Should(And(
 				haveConflicts(onDeployment(conflicting, "kubectl", byUpdate)),
 				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-					`%s is owned by "kubectl" (Update), and excludes the desired .spec.template.spec.containers[name="app"]. `+
-						"Change one of the two fields", conflicting))))
+					`"kubectl" owns %s, which excludes the desired .spec.template.spec.containers[name="app"]. `, conflicting)),
+				HaveField("Status.Message", ContainSubstring("Change one of the two fields"))))
 
 			end(ctx)
 			eventuallySynced(ctx)

@@ -17,7 +17,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		awaitConflicts(ctx)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
-		Entry("is to commit if Argo CD has applied it", "argocd-controller", "copy it to the spec in Git"),
+		Entry("is to commit if Argo CD has applied it", "argocd-controller", "commit it to Application web in Git"),
 		Entry("is to edit the spec if Helm has applied it", "helm", "copy it to Application web"),
 	)
 
@@ -45,7 +45,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		givenSynced(ctx, "{image: a:1}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix", "--field-manager="+manager)
 		Eventually(func() string { return kubectl(ctx, "", "describe", "deployment/web", "--namespace="+namespace).stdout }).Should(And(
-			MatchRegexp(`The live value of Deployment web stays, but releases are blocked.*\.image is owned by "%s"`, manager),
+			MatchRegexp(`Releases are blocked, and Deployment web keeps its live value: .*"%s"`, manager),
 			ContainSubstring("Application web"),
 			ContainSubstring("kubectl application resolve web"),
 			Not(ContainSubstring("not updated"))))
@@ -60,7 +60,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		mustKubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		Eventually(ctx, podUIDs).Should(BeEmpty())
 		givenHandled(ctx, "{image: a:1, replicas: 2}")
-		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("scale the Application to 0 in its manifest, wait until it is Ready"))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("apply a good one with replicas: 0, wait until Application web is Ready"))
 
 		// The generation of a ReplicaSet rises whenever it is scaled, however briefly.
 		stoppedGeneration := func() string {

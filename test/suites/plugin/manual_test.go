@@ -80,6 +80,7 @@ var _ = Describe("The commands of the manual print the output that it shows", wi
 		Entry("the API's status", "apis/README.md", "## The status", scaled),
 		Entry("the plugin's README", "cmd/kubectl-application/README.md", "# kubectl application", sharedCount),
 		Entry("Conflicts", "deploy/docs/conflicts.md", "# Conflicts", hotfix),
+		Entry("the message on a hotfix", "deploy/docs/conflicts.md", "## With kubectl alone", hotfix),
 		Entry("the preview of a release", "deploy/docs/release.md", "# Release", nextRelease("{image: 'shop:1.1', replicas: 2}")),
 		Entry("Troubleshooting", "deploy/docs/troubleshooting.md", "# Troubleshooting", failingRelease),
 		Entry("the check of a Helm upgrade", "deploy/docs/helm-upgrade.md", "# Check a Helm upgrade", editedChart),

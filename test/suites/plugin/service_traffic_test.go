@@ -152,13 +152,13 @@ var _ = DescribeTable("A conflict does not hide a Service without pods", withCon
 	releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080, expose: ClusterIP}")
 	mustKubectl(ctx, "patch", "service/web", "--patch=spec: {type: NodePort}")
 	awaitConflicts(ctx)
-	Expect(theApplication(ctx).Status.Message).To(HavePrefix("The live value"))
+	Expect(theApplication(ctx).Status.Message).To(HavePrefix("Updates are blocked"))
 	Expect(plugin(ctx, "keep", "web", "--all", "--dry-run=client").stderr).To(BeEmpty())
 
 	mustKubectl(ctx, "patch", "service/web", "--patch=spec: "+patch)
 	Eventually(ctx, readyEndpoints).Should(BeEmpty())
 	Eventually(ctx, theApplication).Should(HaveField("Status.Message", And(
-		HavePrefix(finding+". The live values"), HaveSuffix("kubectl application resolve web --namespace="+namespace))))
+		HavePrefix(finding+". Updates are blocked"), HaveSuffix("kubectl application resolve web --namespace="+namespace))))
 	Expect(plugin(ctx, "keep", "web", "--all").stderr).To(HavePrefix("Warning: " + finding))
 	Expect(pluginWithInput(ctx, "t\nt\n", "resolve", "web").stderr).To(HavePrefix("Warning: " + finding))
 	awaitEndpoints(ctx, 8080)

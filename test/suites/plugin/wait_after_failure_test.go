@@ -86,5 +86,5 @@ var _ = It("The manual's pipeline for kubectl passes a good release, and fails o
 	}
 
 	mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix")
-	expectFailure("--timeout=1m", "{image: a:3}", `is owned by "kubectl-set"`)
+	expectFailure("--timeout=1m", "{image: a:3}", `"kubectl-set" owns`)
 })

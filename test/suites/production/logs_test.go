@@ -52,6 +52,9 @@ var _ = Describe("The operator's log", func() {
 		apply(ctx, namespace, "web", `{image: registry.example/web:2, replicas: 1, env: [{name: "A=B", value: `+secret+`}]}`)
 		Eventually(log).Should(ContainElement("Synced False Invalid"))
 		logged := log()
+		Expect(read(process.Log())).To(ContainSubstring(`"invalid":["Deployment spec.template.spec.containers[0].env[`))
+		apply(ctx, namespace, "web", `{image: registry.example/web:2, deployment: {spec: {minReadySecond: `+secret+`}}}`)
+		Eventually(func() string { return read(process.Log()) }).Should(ContainSubstring(`"invalid":["spec.deployment.spec.minReadySecond"]`))
 		Expect(logged).To(ContainElements("Synced False Paused "+replicas, "Synced True Synced"))
 		counts := map[string]int{}
 		for _, outcome := range logged {

@@ -37,6 +37,11 @@ const twoOwners = `…
 …
 `
 
+// conflictMessage begins the README's message, after a user has scaled the Deployment.
+const conflictMessage = `Releases are blocked, and Deployment web keeps its live value: "kubectl" owns .spec.replicas, which is 5 (the Application has 3). ` +
+	"To keep a live value, copy it to Application web. To discard a live value, give the Deployment the Application's value. " +
+	"After either step, set the Application's spec.hotfixPolicy to Absorb, or the next change of that field conflicts again."
+
 // The commands of the README's tour. The demo checks their effects, and `make run` prints them.
 var (
 	scaleCommand   = []string{"scale", deployment, "--replicas=5", "--namespace", sampleNamespace}
@@ -118,7 +123,7 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 	if err != nil {
 		return err
 	}
-	if err := expectContains(message, "copy it to Application web, and set spec.hotfixPolicy to Absorb"); err != nil {
+	if err := expectContains(message, conflictMessage); err != nil {
 		return err
 	}
 	if err := expectContains(conflicts, "spec.replicas belongs to kubectl (Update scale)"); err != nil {

@@ -1,0 +1,183 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// The journeys in this file follow one choice of a conflict's message literally, and end with the next release of the field.
+// The spec in kubectl_alone_test.go runs them.
+
+const (
+	readPods          = "kubectl get deployment/web --output=jsonpath='{.spec.template.spec.containers[0].image} {.spec.template.spec.containers[0].args}'"
+	absorbAfterwards  = "After either step, set the Application's spec.hotfixPolicy to Absorb"
+	heldBackSettings  = "has further pod settings that are not deployed yet"
+	scaleToZero       = "kubectl scale deployment/web --replicas=0"
+	editToZero        = "kubectl patch deployment/web --patch='spec: {replicas: 0}'"
+	releaseWithArgs   = "image: web:2, args: [new]"
+	deployedWithArgs  = `web:2 ["new"]`
+	secretOfTheHotfix = "hunter2"
+)
+
+// expectAdvice waits until the message has some phrases.
+func (u *kubectlUser) expectAdvice(ctx context.Context, phrases ...string) {
+	for _, phrase := range phrases {
+		Eventually(u.application).WithContext(ctx).WithArguments(u.app).Should(HaveField("Status.Message", ContainSubstring(phrase)), u.app)
+	}
+}
+
+// absorbAndRelease sets the policy in an edit of its own, and then releases the next value.
+func (u *kubectlUser) absorbAndRelease(ctx context.Context, h hotfix, value string) {
+	u.applySpec(ctx, fmt.Sprintf(h.spec, value)+absorb)
+	u.expectValue(ctx, h.read, value)
+	u.applySpec(ctx, fmt.Sprintf(h.spec, h.next)+absorb)
+	u.expectValue(ctx, h.read, h.next)
+}
+
+func (u *kubectlUser) copyThenAbsorb(ctx context.Context, h hotfix) {
+	u.causeConflicts(ctx, h)
+	u.expectAdvice(ctx, h.facts, "To keep ", absorbAfterwards)
+	u.applySpec(ctx, fmt.Sprintf(h.spec, h.changed))
+	u.absorbAndRelease(ctx, h, h.changed)
+}
+
+func (u *kubectlUser) discardThenAbsorb(ctx context.Context, h hotfix) {
+	u.causeConflicts(ctx, h)
+	u.expectAdvice(ctx, h.facts, "To discard a live value, ", absorbAfterwards)
+	u.run(ctx, h.revert)
+	u.absorbAndRelease(ctx, h, h.releases[len(h.releases)-1])
+}
+
+// releaseOverCopiedHotfix leaves a conflict that the policy alone ends.
+func (u *kubectlUser) releaseOverCopiedHotfix(ctx context.Context, spec string) {
+	u.applySpec(ctx, "image: web:1")
+	u.run(ctx, "kubectl set image deployment/web app=web:fix")
+	u.applySpec(ctx, "image: web:fix")
+	u.expectValue(ctx, readPods, "web:fix")
+	u.applySpec(ctx, spec)
+}
+
+func (u *kubectlUser) chooseWithPolicy(ctx context.Context, keeps bool) {
+	u.releaseOverCopiedHotfix(ctx, "image: web:2")
+	u.expectAdvice(ctx, "which is web:fix (the Application has web:2)",
+		"To deploy the Application's value, set its spec.hotfixPolicy to Absorb", "copy it to Application "+u.app+" first")
+	image := "web:2"
+	if keeps {
+		image = "web:fix"
+		u.applySpec(ctx, "image: "+image)
+	}
+	u.absorbAndRelease(ctx, hotfix{spec: "image: %s", read: readImage, next: "web:3"}, image)
+}
+
+// chooseRelease decides on a release whose arguments a conflict on the image holds back.
+func (u *kubectlUser) chooseRelease(ctx context.Context, isPolicyEnough, isGood bool) {
+	previous := "web:1"
+	if isPolicyEnough {
+		previous = "web:fix"
+		u.releaseOverCopiedHotfix(ctx, releaseWithArgs)
+		u.expectAdvice(ctx, "If it is good, set the Application's spec.hotfixPolicy to Absorb", "After going back, set that policy too")
+	} else {
+		for _, spec := range []string{"image: web:1", releaseWithArgs} {
+			u.applySpec(ctx, spec)
+			u.expectReady(ctx, u.app)
+		}
+		u.run(ctx, "kubectl rollout undo deployment/web")
+		u.expectAdvice(ctx, "If it is good, give the Application and the Deployment the same value", absorbAfterwards)
+	}
+	u.expectAdvice(ctx, heldBackSettings, "If that release is bad, apply the whole previous manifest")
+
+	spec, deployed := releaseWithArgs, deployedWithArgs
+	switch {
+	case !isGood:
+		spec, deployed = "image: "+previous, previous
+		u.applySpec(ctx, spec)
+	case !isPolicyEnough:
+		u.run(ctx, "kubectl set image deployment/web app=web:2")
+	}
+	u.applySpec(ctx, spec+absorb)
+	u.expectValue(ctx, readPods, deployed)
+	u.applySpec(ctx, "image: web:3"+absorb)
+	u.expectValue(ctx, readPods, "web:3")
+}
+
+// stop scales a release to zero, and returns the generation of its ReplicaSet, which rises whenever that is scaled.
+func (u *kubectlUser) stop(ctx context.Context, command string) (generation func() string) {
+	u.applySpec(ctx, "image: web:stopped, replicas: 2")
+	u.expectReady(ctx, u.app)
+	u.run(ctx, command)
+	u.expectAdvice(ctx, ".spec.replicas, which is 0 (the Application has 2)", "Scaling the Deployment up starts image web:stopped again")
+	Eventually(ctx, u.settledPods).Should(BeEmpty(), u.app)
+	return func() string {
+		return u.run(ctx, "kubectl get replicasets --selector=app="+u.app+
+			` --output=jsonpath='{.items[?(@.spec.template.spec.containers[0].image=="web:stopped")].metadata.generation}'`)
+	}
+}
+
+func (u *kubectlUser) replaceStoppedRelease(ctx context.Context, command string) {
+	generation := u.stop(ctx, command)
+	stopped := generation()
+	u.expectAdvice(ctx, "apply a good one with replicas: 0, wait until Application "+u.app+" is Ready", "Absorb together with the first step")
+	u.applySpec(ctx, "image: web:good, replicas: 0"+absorb)
+	u.expectReady(ctx, u.app)
+	for _, count := range []string{"2", "1"} {
+		u.applySpec(ctx, "image: web:good, replicas: "+count+absorb)
+		u.expectValue(ctx, readCount, count)
+	}
+	Expect(u.run(ctx, readImage)).To(Equal("web:good"), u.app)
+	Expect(generation()).To(Equal(stopped), "%s: no pod of the stopped release should start", u.app)
+}
+
+func (u *kubectlUser) restartStoppedRelease(ctx context.Context, command string) {
+	u.stop(ctx, command)
+	u.expectAdvice(ctx, "If it is good, scale the Deployment to the Application's count")
+	u.run(ctx, "kubectl scale deployment/web --replicas=2")
+	u.absorbAndRelease(ctx, hotfix{spec: "image: web:stopped, replicas: %s", read: readCount, next: "1"}, "2")
+}
+
+func (u *kubectlUser) leaveZeroToScaler(ctx context.Context) {
+	u.stop(ctx, scaleToZero)
+	u.expectAdvice(ctx, "an unknown client set .spec.replicas", "If a scaler sets the count, remove replicas from the Application")
+	u.applySpec(ctx, "image: web:2")
+	u.expectValue(ctx, readImage, "web:2")
+	Expect(u.run(ctx, readCount)).To(Equal("0"), u.app)
+}
+
+// hideValues checks the status, the Events and the log for values that may be secret.
+func (u *kubectlUser) hideValues(ctx context.Context) {
+	const fields = "env: [{name: TOKEN, value: %[1]s}], args: [%[1]s]"
+	u.applySpec(ctx, fmt.Sprintf("image: web:1, podAnnotations: {token: %[1]s}, "+fields, secretOfTheHotfix+"-old"))
+	u.run(ctx, fmt.Sprintf("kubectl patch deployment/web --patch='spec: {template: {metadata: {annotations: {token: %[1]s}}, "+
+		"spec: {containers: [{name: app, "+fields+"}]}}}'", secretOfTheHotfix))
+	u.awaitConflicts(ctx, 3)
+	Eventually(u.events).WithContext(ctx).WithArguments(u.app).Should(ContainElement("Warning "+v1alpha1.ReasonFieldConflict), u.app)
+
+	events := &corev1.EventList{}
+	Expect(env.Client.List(ctx, events, client.InNamespace(u.name))).To(Succeed())
+	log, err := env.OperatorLog()
+	Expect(err).NotTo(HaveOccurred())
+	Expect(fmt.Sprint(u.application(ctx, u.app).Status, events.Items, log)).
+		To(And(ContainSubstring(`env[name="TOKEN"].value`), Not(ContainSubstring(secretOfTheHotfix))))
+}
+
+// watchAutoscaler checks that the message does not follow a controller's count, even beside a hotfix.
+func (u *kubectlUser) watchAutoscaler(ctx context.Context) {
+	const scale = "kubectl patch deployment/web --subresource=scale --type=merge --field-manager=keda --patch='spec: {replicas: %d}'"
+	u.applySpec(ctx, "image: web:1, replicas: 1")
+	u.run(ctx, "kubectl set image deployment/web app=web:fix")
+	var messages []string
+	for count := 2; count <= 3; count++ {
+		u.run(ctx, fmt.Sprintf(scale, count))
+		Eventually(u.application).WithContext(ctx).WithArguments(u.app).Should(And(
+			HaveField("Status.Conflicts", HaveLen(2)),
+			HaveField("Status.DeploymentStatus.Replicas", BeEquivalentTo(count)),
+			HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(count))), u.app)
+		messages = append(messages, u.application(ctx, u.app).Status.Message)
+	}
+	Expect(messages[1]).To(Equal(messages[0]))
+}
