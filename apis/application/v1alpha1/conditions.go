@@ -55,7 +55,7 @@ const (
 	ReasonTerminating = "Terminating"
 	// ReasonChildrenLost: children that should have been orphaned were deleted, most likely by a foreground deletion.
 	ReasonChildrenLost = "ChildrenLost"
-	// ReasonRestored: another client changed fields of a child that the spec sets, and the operator restored them. Only an
+	// ReasonRestored: another client deleted a child or changed fields that the spec sets, and the operator restored them. Only an
 	// Event reports this.
 	ReasonRestored = "Restored"
 	// ReasonFieldsRetained: fields that the spec no longer sets stay in a child, since other managers own them as well. Only an Event

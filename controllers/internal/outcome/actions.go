@@ -108,6 +108,7 @@ const (
 	KeyReason    = "reason"
 	KeyRevision  = "revision"  // of the Deployment
 	KeyConflicts = "conflicts" // conflicting fields and their managers
+	KeyInvalid   = "invalid"   // fields that make the spec or a child invalid
 	KeyManagers  = "managers"
 	KeyChanged   = "changed"  // fields that had another value
 	KeyClaimed   = "claimed"  // fields that the operator did not own yet

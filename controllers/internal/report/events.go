@@ -11,11 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status"
@@ -40,12 +38,12 @@ func (r *Reporter) announceTransitions(
 			// The API server rejects Events in a namespace that is being deleted.
 		case was.synced == conditionSummary{} && synced.Reason == v1alpha1.ReasonSynced:
 			// The first Event of a new Application reports its rollout.
-			logReported(ctx, reported, synced)
+			logReported(ctx, reported, synced, children)
 		case synced.Status == metav1.ConditionTrue && len(is.conflicts) == 0,
 			synced.Reason == v1alpha1.ReasonPaused, synced.Reason == v1alpha1.ReasonProgressing:
 			r.announce(ctx, app, reported, corev1.EventTypeNormal, synced)
 		default:
-			r.announce(ctx, app, reported, corev1.EventTypeWarning, synced)
+			r.announce(ctx, app, reported, corev1.EventTypeWarning, synced, children...)
 			r.announceOnChildren(app, synced, children)
 		}
 	}
@@ -68,10 +66,11 @@ func (r *Reporter) announceTransitions(
 
 func (r *Reporter) announce(
 	ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition,
+	children ...*outcome.Result,
 ) {
 	r.Recorder.Eventf(app, conflictReference(app, reported), eventType, condition.Reason, actionReconcile,
 		"%s", status.ForEvent(app, condition.Message, maxNote))
-	logReported(ctx, reported, condition)
+	logReported(ctx, reported, condition, children)
 }
 
 // announceOnChildren repeats the Event on each child that has a conflict or keeps being reverted, because the user who
@@ -85,27 +84,6 @@ func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.
 				"%s", status.ForEvent(app, synced.Message, maxNote))
 		}
 	}
-}
-
-func logReported(ctx context.Context, reported *v1alpha1.ApplicationStatus, condition *metav1.Condition) {
-	logger := log.FromContext(ctx).WithValues(outcome.KeyCondition, condition.Type, outcome.KeyStatus, condition.Status,
-		outcome.KeyReason, condition.Reason)
-	if len(reported.Conflicts) > 0 {
-		logger = logger.WithValues(outcome.KeyConflicts, conflictingFields(reported))
-	}
-	logger.Info("Reported")
-}
-
-// conflictingFields formats the conflicting fields and their managers as strings, because the logger limits the size of
-// string lists only.
-func conflictingFields(reported *v1alpha1.ApplicationStatus) []string {
-	fields := make([]string, 0, len(reported.Conflicts))
-	for i := range reported.Conflicts {
-		c := &reported.Conflicts[i]
-		owner := status.DescribeOwner(managedfields.Manager{Name: c.Manager, Operation: c.Operation, Subresource: c.Subresource})
-		fields = append(fields, c.Kind+" "+c.Field+": "+owner)
-	}
-	return fields
 }
 
 // conflictReference returns a reference to the conflicting fields of the first object that has some, or nil. Events
@@ -146,6 +124,10 @@ func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, mem *Memory, child
 		r.announceWarnings(app, mem, child)
 		if len(child.Restored) > 0 {
 			r.announceRestored(app, child)
+		}
+		if note := status.Recreated(app, child); note != "" {
+			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, []string{".spec"}), corev1.EventTypeWarning,
+				v1alpha1.ReasonRestored, actionReconcile, "%s", note)
 		}
 		r.announceRetained(app, child)
 		if fields, note := status.Removed(child); len(fields) > 0 {

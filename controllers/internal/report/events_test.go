@@ -149,7 +149,7 @@ func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 	if diff := cmp.Diff(want, recorder.Events); diff != "" {
 		t.Errorf("Events (-want +got):\n%s", diff)
 	}
-	if !strings.Contains(recorder.Notes[1], ".spec.replicas is owned by \"kubectl\"") {
+	if !strings.Contains(recorder.Notes[1], `"kubectl" owns .spec.replicas`) {
 		t.Errorf("the note names neither field nor owner: %s", recorder.Notes[1])
 	}
 }
@@ -170,7 +170,7 @@ func TestLogNamesConflicts(t *testing.T) {
 	for _, conflicts := range [][]v1alpha1.FieldConflict{nil, {{Kind: "Deployment", Field: ".spec.replicas", Manager: "hpa"}}} {
 		var line string
 		ctx := log.IntoContext(t.Context(), funcr.NewJSON(func(logged string) { line = logged }, funcr.Options{}))
-		logReported(ctx, &v1alpha1.ApplicationStatus{Conflicts: conflicts}, &metav1.Condition{})
+		logReported(ctx, &v1alpha1.ApplicationStatus{Conflicts: conflicts}, &metav1.Condition{}, nil)
 		for _, text := range []string{outcome.KeyConflicts, "Deployment .spec.replicas", "hpa"} {
 			if strings.Contains(line, text) != (conflicts != nil) {
 				t.Errorf("%q for conflicts %v: %s", text, conflicts, line)
