@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -26,13 +27,20 @@ type Event struct {
 	Count   int32       `json:"count"`
 }
 
-// eventsOf returns the most recent Events, the latest first.
+// eventsOf returns the most recent Events, the latest first. While the Application is not Ready, they include the latest Warning.
 func eventsOf(s *state.State) []Event {
 	found := make([]Event, 0, len(s.Events))
 	for i := range s.Events {
 		found = append(found, newEvent(&s.Events[i]))
 	}
 	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Or(b.Last.Compare(a.Last.Time), cmp.Compare(a.Object, b.Object)) })
+
+	ready := state.CurrentCondition(s.App, v1alpha1.ConditionReady)
+	isReady := ready != nil && ready.Status == metav1.ConditionTrue
+	warning := slices.IndexFunc(found, func(e Event) bool { return e.Type == corev1.EventTypeWarning })
+	if !isReady && warning >= maxEvents {
+		found[maxEvents-1] = found[warning]
+	}
 	return found[:min(len(found), maxEvents)]
 }
 
@@ -40,19 +48,19 @@ func eventsOf(s *state.State) []Event {
 const repeatLength = 48
 
 // EventsAfter returns the Events for a view that has already shown some texts. It shortens each message that repeats one
-// of those texts or an earlier Event.
+// of those texts or an earlier Event. Of any other conflict, it keeps only the first sentence, because the advice is outdated.
 func (r *Report) EventsAfter(shown []string) []Event {
 	shown = slices.Clone(shown)
 	events := slices.Clone(r.Events)
 	for i, event := range r.Events {
 		// The operator leaves out or cuts off the end of a long message. Only a conflict's command follows the cut.
-		text := event.Message
-		if cut := strings.LastIndex(text, "…"); cut >= 0 {
-			text = text[:cut]
-		}
+		text, _, _ := strings.Cut(strings.TrimSuffix(event.Message, "…"), "…. ")
 		isRepeated := slices.ContainsFunc(shown, func(earlier string) bool { return strings.Contains(earlier, text) })
-		if isRepeated && len(text) > repeatLength {
+		switch {
+		case isRepeated && len(text) > repeatLength:
 			events[i].Message = printable.Bound(text, repeatLength) + " (as above)"
+		case event.Reason == v1alpha1.ReasonFieldConflict:
+			events[i].Message, _, _ = strings.Cut(event.Message, ". ")
 		}
 		shown = append(shown, event.Message)
 	}

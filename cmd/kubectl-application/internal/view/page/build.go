@@ -227,7 +227,7 @@ func (p part) summary() string {
 			}
 		}
 	}
-	summary := fmt.Sprintf("%d lines", len(p.Lines)-1)
+	summary := words.Count(len(p.Lines)-1, "line")
 	if len(names) > 0 {
 		summary += " by " + strings.Join(names, " and ")
 	}
