@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 )
@@ -41,7 +42,7 @@ type logLine struct {
 	Child, Outcome                   string
 	Condition, Status, Reason, Retry string
 	Changed, Claimed, Released       []string
-	Conflicts                        []string
+	Conflicts, Invalid               []string
 }
 
 func shorten(encoded []byte) string {
@@ -57,13 +58,33 @@ func shorten(encoded []byte) string {
 	case line.Level != "info":
 		about = append(about, strings.ToUpper(line.Level), line.Msg, line.Error)
 	case line.Condition != "":
-		about = append(about, line.Condition, line.Status, line.Reason)
-		about = append(about, line.Conflicts...)
+		about = append(about, line.Condition, line.Status)
+		if line.Reason != line.Condition {
+			about = append(about, line.Reason)
+		}
+		about = append(about, listFields(line.Conflicts, line.Invalid))
 	case line.Application.Name != "":
 		about = append(about, cmp.Or(line.Child, line.Msg), line.Outcome, line.Reason)
-		about = append(append(append(about, line.Changed...), line.Claimed...), line.Released...)
+		about = append(about, listFields(line.Changed, line.Claimed, line.Released))
 	default:
 		return ""
 	}
 	return line.TS.Local().Format(time.TimeOnly) + " " + strings.Join(strings.Fields(strings.Join(about, " ")), " ")
+}
+
+// maxFields is the number of fields that a line names.
+const maxFields = 3
+
+// listFields names the first fields of some lists, each only once.
+func listFields(lists ...[]string) string {
+	var fields []string
+	for _, field := range slices.Concat(lists...) {
+		if !slices.Contains(fields, field) {
+			fields = append(fields, field)
+		}
+	}
+	if len(fields) > maxFields {
+		return strings.Join(fields[:maxFields], " ") + " and more"
+	}
+	return strings.Join(fields, " ")
 }

@@ -169,6 +169,9 @@ func printNextSteps(out io.Writer, s *state, c *cluster.Cluster) error {
 	if err != nil {
 		return err
 	}
+	if !cluster.UsesExisting() {
+		fmt.Fprintf(out, "\nThe nodes are simulated and run no container. Every pod becomes ready, unless its image's name contains %s.\n", cluster.BrokenImage)
+	}
 	fmt.Fprintf(out, `
 In another terminal:
 
