@@ -103,7 +103,7 @@ var _ = Describe("Events", func() {
 		for _, expose := range []string{", expose: NodePort", "", ", expose: NodePort"} {
 			given(ctx, fmt.Sprintf(spec, expose))
 		}
-		restored := func() []string { return eventNotes(ctx, v1alpha1.ReasonRestored) }
+		restored := func() ([]string, error) { return eventNotes(ctx, v1alpha1.ReasonRestored) }
 		kubectl(ctx, "delete", "service", web)
 		Eventually(restored).Should(ConsistOf(
 			"Service web was deleted, so the operator created it again, without any manual changes. Its address and its node ports may have changed"))

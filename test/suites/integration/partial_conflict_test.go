@@ -33,7 +33,7 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 				ContainSubstring(`"kubectl-edit" owns `+proxyImage),
 				ContainSubstring("Deployment web keeps its live value"),
 				ContainSubstring(`"kubectl-patch" owns `+affinity),
-				ContainSubstring("of Service web stay"))))
+				ContainSubstring("Service web keeps its live value"))))
 		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate),

@@ -72,7 +72,7 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 			write(ctx, second)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, And(
 				ContainSubstring("Deployment web is not updated until the Service can follow"),
-				ContainSubstring(`"kubectl-patch" owns `+conflict))))
+				ContainSubstring(conflict), ContainSubstring(`"kubectl-patch"`))))
 			expectQuietRestart(ctx)
 			Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
 

@@ -51,7 +51,7 @@ var _ = Describe("A Deployment that kubectl apply created", func() {
 		adopt := advised("adopt web")
 		blocked := pasteWithInput(ctx, adopt, "y\n")
 		Expect(blocked.code).To(Equal(1))
-		Expect(blocked.stdout).To(ContainSubstring(`is owned by "kubectl-client-side-apply"`))
+		Expect(blocked.stdout).To(ContainSubstring(`"kubectl-client-side-apply" owns`))
 		Expect(blocked.stderr).To(ContainSubstring("repeat the command"))
 		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:old"))
 
