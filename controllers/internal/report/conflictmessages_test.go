@@ -187,6 +187,7 @@ func TestConflictMessagesMatchTheGoldenFile(t *testing.T) {
 		{name: "scaled to zero under Flux", deployment: count, isAtZero: true, mark: byFlux},
 		{name: "scaled to zero under Yield and Flux", deployment: count, isAtZero: true, yields: true, mark: byFlux},
 		{name: "edited to zero, with the image, under Absorb", manager: "kubectl-edit", deployment: []string{countField, imageField}, isAtZero: true, absorbs: true},
+		{name: "at zero, the image holds back arguments", manager: "kubectl", deployment: []string{countField, imageField}, isAtZero: true, holdsBack: true},
 		{name: "the image holds back arguments", manager: "kubectl", deployment: image, holdsBack: true},
 		{name: "the image holds back arguments, beside the Service's type", manager: "kubectl", deployment: image, service: []string{typeField}, holdsBack: true},
 		{name: "the image holds back arguments under Flux", manager: "kubectl", deployment: image, holdsBack: true, mark: byFlux},

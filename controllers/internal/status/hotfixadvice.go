@@ -10,15 +10,17 @@ const setAbsorb = "set spec.hotfixPolicy to Absorb"
 // because the spec may have either the bad release or its correction.
 func hotfixAdvice(h *hotfix) string {
 	heldBack := fmt.Sprintf("Application %s has further pod settings that are not deployed yet, and ending the conflict deploys them", h.application)
-	otherConflicts := fmt.Sprintf("Application %s becomes Ready only after its other conflicts have ended too", h.application)
+	otherConflicts := fmt.Sprintf("Application %s becomes Ready only after its other conflicts have ended too: "+
+		"for each, give the Application and the live object the same value", h.application)
 	const absorbAfterEither = "After either step, set the Application's spec.hotfixPolicy to Absorb, or the next change of that field conflicts again"
 
 	switch {
 	case h.isAtZero:
 		// Absorb must not come before the steps, because it can start the stopped release.
 		return sentences(
+			when(h.holdsBackPodFields, heldBack),
+			when(h.changesPods && h.lacksPolicy, "Absorb can also deploy the Application's values of the conflicting pod fields, so first check that they are good"),
 			h.restartWarning(),
-			when(h.holdsBackPodFields && h.isAdoption, heldBack),
 			h.edit(
 				fmt.Sprintf("If that release is bad, apply a good one with replicas: 0, wait until Application %s is Ready, and then raise replicas", h.application),
 				fmt.Sprintf("If that release is bad, revert it in Git with replicas: 0, wait until Application %s is Ready, "+
