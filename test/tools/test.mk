@@ -31,8 +31,8 @@ test test-slow test-unit test-stories test-programs test-example test-envtest te
 
 # Go processes that run at the same time each compile whatever the build cache lacks. So before their parallel jobs, both test
 # targets compile the code that the jobs share: `go list -export` compiles without linking. The operator with the race detector
-# is built with the flags and at the path of test/support/harness, which then finds it up to date. The install and upgrade
-# suites share Helm.
+# is built with the flags and at the path of test/support/harness, which then finds it up to date. The install, upgrade and
+# gitops suites share Helm.
 .PHONY: test-build-core test-build
 test-build-core: | $(TOOLS)/ginkgo
 	@echo 'compiling the operator, the plugin and the test helpers'
@@ -177,9 +177,9 @@ stage-operator stage-plugin stage-packaging: controlplane $(TOOLS)/parts
 stage-operator:
 	@$(call run-stage,--jobs=4 --first=test-build) $(operator-jobs)
 # One suite is nearly all of this stage, and two processes would leave the cores idle while their specs wait.
-stage-plugin:
+stage-plugin: $(TOOLS)/helm
 	@$(call run-stage,--jobs=2 --first=test-build-core) SUITE_PROCS=3 $(plugin-jobs)
-# Built inside the install suite, Helm would count against the timeout of a spec.
+# Built inside a suite, Helm would count against the timeout of a spec.
 stage-packaging: $(TOOLS)/helm
 	@$(call run-stage,--jobs=3 --first=test-build-core) $(packaging-jobs)
 

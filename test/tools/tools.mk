@@ -22,7 +22,7 @@ $(TOOLS)/golangci-lint: test/tools/pinned/lint/go.mod test/tools/pinned/lint/go.
 $(TOOLS)/actionlint $(TOOLS)/govulncheck: $(TOOLS)/%: test/tools/pinned/%/go.mod test/tools/pinned/%/go.sum
 	$(call install-tool,test/tools/pinned/$*)
 
-# The install and upgrade suites run Helm.
+# The install, upgrade and gitops suites run Helm.
 $(TOOLS)/helm: test/suites/gitops/go.mod test/suites/gitops/go.sum
 	$(call install-tool,test/suites/gitops)
 

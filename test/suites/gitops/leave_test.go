@@ -144,6 +144,15 @@ func TestLeavingADeploymentTool(t *testing.T) {
 		j.expectSameObjects()
 		j.expectRelease(j.sync)
 	})
+	for _, values := range []string{"prod.yaml", "staging.yaml"} {
+		run("A chart moves over by the manual and keeps its values, server-side with "+values, func(j *journey) { moveChart(j, values) })
+		run("A chart moves over by the manual and keeps its values, client-side with "+values, func(j *journey) {
+			j.isClientSide = true
+			moveChart(j, values)
+		})
+	}
+	run("An imported release moves to the chart's template only by way of plain manifests", moveImportedChart)
+	run("A client-side release keeps the image of a failed upgrade until an upgrade is server-side", cureFailedUpgrade)
 	run("Two releases of one chart keep their pods and their values with the example template", adoptTwoReleases)
 	run("The example chart replaces a release's chart only after the adoption", switchToExampleChart)
 	run("With the example template, each of Helm's commands releases or fails with a remedy, and keeps the pods", liveWithAnAdoptedChart)

@@ -1,0 +1,124 @@
+{{- /*
+  Renders each Deployment of the listed files as an Application, so that every value of the chart keeps its effect.
+  The other objects of those files stay as they are. deploy/docs/adopt-helm.md has the steps.
+
+  The value applicationPolicy switches one release:
+    unset    plain Deployments, as before
+    Orphan   Applications whose Deployments stay if they leave the release; use it while you move in either direction
+    Delete   Applications whose Deployments are deleted with them
+
+  List the files here. Each name must begin with "_", or Helm renders the file a second time.
+*/ -}}
+{{- $files := list "_deployment.yaml" }}
+
+{{- $commands := list }}
+{{- range $file := $files }}
+  {{- $manifests := include (print $.Template.BasePath "/" $file) $ }}
+  {{- range $text := regexSplit "(?m)^---" $manifests -1 }}
+    {{- $object := fromYaml (print (trim $text) "\n") }}
+    {{- $isHook := hasKey (($object.metadata).annotations | default dict) "helm.sh/hook" }}
+    {{- if and (eq (toString $object.kind) "Deployment") (not $isHook) }}
+      {{- $input := dict "deployment" $object "file" $file "policy" $.Values.applicationPolicy "namespace" $.Release.Namespace }}
+      {{- $commands = append $commands (include "applications.check" $input) }}
+      {{- if $input.policy }}
+        {{- $text = include "applications.convert" $input }}
+      {{- end }}
+    {{- end }}
+---
+{{ $text }}
+  {{- end }}
+{{- end }}
+{{- with compact $commands }}
+  {{- fail (print "First run this, and then upgrade again:\n" (join "\n" .)) }}
+{{- end }}
+
+{{- /*
+  Fails if the upgrade would delete a workload or a Service. Otherwise it prints the command that must precede the upgrade, if any.
+  It reads the cluster, so it finds nothing under helm template and Argo CD.
+*/}}
+{{- define "applications.check" }}
+  {{- $name := .deployment.metadata.name }}
+  {{- $namespace := .deployment.metadata.namespace | default .namespace }}
+  {{- $live := (lookup "apps/v1" "Deployment" $namespace $name).metadata | default dict }}
+  {{- $isAdopted := not (empty $live.ownerReferences) }}
+  {{- $needsAdoption := and $live (not $isAdopted) }}
+  {{- $hasConsent := eq (dig "annotations" "application.mycompany.io/adopt" "" $live) $name }}
+  {{- $isKept := eq (dig "annotations" "helm.sh/resource-policy" "" $live) "keep" }}
+
+  {{- /* A release that has not moved needs neither the CRD nor the permission to read Applications. */}}
+  {{- $application := dict }}
+  {{- if $isAdopted }}
+    {{- $application = lookup "application.mycompany.io/v1alpha1" "Application" $namespace $name }}
+  {{- end }}
+
+  {{- if not .policy }}
+    {{- if and $application (ne (dig "spec" "deletionPolicy" "" $application) "Orphan") }}
+      {{- fail (printf "Without applicationPolicy, this upgrade would delete the pods of %s. To go back, first upgrade with Orphan." $name) }}
+    {{- end }}
+
+  {{- else if and $application (not (dig "metadata" "annotations" "rendered-from" "" $application)) }}
+    {{- fail (printf "Application %s is not from this template, and replacing it would delete its Service. Go back to plain manifests first." $name) }}
+
+  {{- else if and $needsAdoption (ne .policy "Orphan") }}
+    {{- fail (printf "Deployment %s is not adopted yet. Set applicationPolicy to Orphan." $name) }}
+
+  {{- else if and $needsAdoption (not (and $isKept $hasConsent)) }}
+    {{- /* Helm deletes a Deployment that leaves the chart, unless it has "keep". The operator adopts one only with consent. */}}
+    {{- printf "kubectl annotate deployment/%s --namespace=%s helm.sh/resource-policy=keep application.mycompany.io/adopt=%[1]s" $name $namespace }}
+
+  {{- else if and $isAdopted $hasConsent }}
+    {{- /* Until the adoption is finished, Helm still owns the Deployment's fields, which blocks the next release. */}}
+    {{- printf "kubectl application adopt %s --namespace=%s" $name $namespace }}
+  {{- end }}
+{{- end }}
+
+{{- /* Prints the Application for a Deployment. Its first container becomes the main one. */}}
+{{- define "applications.convert" }}
+  {{- $metadata := .deployment.metadata }}
+  {{- $spec := .deployment.spec }}
+  {{- $pod := $spec.template.spec }}
+  {{- $annotations := $metadata.annotations | default dict }}
+
+  {{- /* A field must not be in the spec twice, so the main image leaves the pod template. */}}
+  {{- $main := first $pod.containers }}
+  {{- $image := $main.image }}
+  {{- $_ := unset $main "image" }}
+
+  {{- /* Argo CD shows a port without a protocol as OutOfSync. */}}
+  {{- range $container := concat $pod.containers ($pod.initContainers | default list) }}
+    {{- range $port := $container.ports }}
+      {{- $_ := set $port "protocol" ($port.protocol | default "TCP") }}
+    {{- end }}
+  {{- end }}
+
+  {{- /* Argo CD takes the sync wave from the Application. The annotation rendered-from identifies this template's Applications. */}}
+  {{- $ownAnnotations := pick $annotations "argocd.argoproj.io/sync-wave" }}
+  {{- $_ := unset $annotations "argocd.argoproj.io/sync-wave" }}
+  {{- $_ := set $ownAnnotations "rendered-from" .file }}
+
+  {{- /* A Deployment that the chart itself tells Helm to keep stays under either policy. */}}
+  {{- $policy := .policy }}
+  {{- if eq (get $annotations "helm.sh/resource-policy") "keep" }}
+    {{- $policy = "Orphan" }}
+  {{- end }}
+apiVersion: application.mycompany.io/v1alpha1
+kind: Application
+metadata:
+  {{- pick $metadata "name" "namespace" | toYaml | nindent 2 }}
+  annotations:
+    {{- toYaml $ownAnnotations | nindent 4 }}
+spec:
+  deletionPolicy: {{ $policy }}
+  hotfixPolicy: Absorb
+  containerName: {{ quote $main.name }}
+  image: {{ quote $image }}
+  selector: {{ toJson $spec.selector }}
+  {{- if not (kindIs "invalid" $spec.replicas) }}
+  replicas: {{ $spec.replicas }}
+  {{- end }}
+  deployment:
+    metadata:
+      {{- pick $metadata "labels" "annotations" | toYaml | nindent 6 }}
+    spec:
+      {{- omit $spec "replicas" "selector" | toYaml | nindent 6 }}
+{{ end }}

@@ -1,0 +1,226 @@
+package gitops
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/manual"
+)
+
+const helmPage = "deploy/docs/adopt-helm.md"
+
+// chartMove runs the commands of the page on moving a chart, with Helm's binary, on a copy of testdata/shop.
+type chartMove struct {
+	*journey
+	// values is the release's values file, which stands in for the page's prod.yaml.
+	values string
+	folder string
+	// These are the shell blocks of the page's steps.
+	copyTemplate, compare, upgrade, adopt, release string
+}
+
+func newChartMove(j *journey, values string) *chartMove {
+	root := j.t.TempDir()
+	m := &chartMove{journey: j, values: values, folder: filepath.Join(root, "shop")}
+	j.Expect(os.CopyFS(m.folder, os.DirFS("testdata/shop"))).To(Succeed())
+
+	// The shell finds the repository and the programs as a user's shell does.
+	checkout, err := filepath.Abs("../../..")
+	j.Expect(err).NotTo(HaveOccurred())
+	helm, err := harness.BuildHelm(j.t.Context())
+	j.Expect(err).NotTo(HaveOccurred())
+	kubectl, err := j.env.KubectlCommand(j.t.Context())
+	j.Expect(err).NotTo(HaveOccurred())
+	for name, target := range map[string]string{"application-operator": checkout, "helm": helm, "kubectl": kubectl.Path, "kubectl-application": j.plugin} {
+		j.Expect(os.Symlink(target, filepath.Join(root, name))).To(Succeed())
+	}
+
+	scripts, err := manual.Scripts(helmPage, "## Steps")
+	j.Expect(err).NotTo(HaveOccurred())
+	j.Expect(scripts).To(HaveLen(5))
+	m.copyTemplate, m.compare, m.upgrade, m.adopt, m.release = scripts[0], scripts[1], scripts[2], scripts[3], scripts[4]
+
+	install := "helm install shop chart --namespace shop --values prod.yaml"
+	if j.isClientSide {
+		install += " --server-side=false"
+	}
+	m.run(install)
+	m.recordPods()
+	return m
+}
+
+// try runs a script until its first failure, and answers its question with yes.
+func (m *chartMove) try(script string) (string, error) {
+	m.t.Helper()
+	kubectl, err := m.env.KubectlCommand(m.t.Context())
+	m.Expect(err).NotTo(HaveOccurred())
+	script = strings.NewReplacer("--namespace shop", "--namespace "+m.namespace, "prod.yaml", m.values).Replace(script)
+	shell := exec.CommandContext(m.t.Context(), "sh", "-ec", script)
+	shell.Dir = m.folder
+	shell.Env = append(kubectl.Environ(), "PATH="+filepath.Dir(m.folder)+":"+os.Getenv("PATH"), "HOME="+filepath.Dir(m.folder))
+	shell.Stdin = strings.NewReader("y\n")
+	output, err := shell.CombinedOutput()
+	m.t.Logf("$ %s\n%s", script, output)
+	return string(output), err
+}
+
+func (m *chartMove) run(script string) {
+	m.t.Helper()
+	m.Expect(m.try(script)).Error().NotTo(HaveOccurred())
+}
+
+// refuses expects a script to fail with a message, and returns its output.
+func (m *chartMove) refuses(script, message string) string {
+	m.t.Helper()
+	output, err := m.try(script)
+	m.Expect(err).To(HaveOccurred())
+	m.Expect(output).To(ContainSubstring(message))
+	return output
+}
+
+func (m *chartMove) edit(file string, change func(string) string) {
+	path := filepath.Join(m.folder, file)
+	content, err := os.ReadFile(path)
+	m.Expect(err).NotTo(HaveOccurred())
+	m.Expect(os.WriteFile(path, []byte(change(string(content))), 0o600)).To(Succeed())
+}
+
+// identities returns the UIDs of the objects that no step may replace. A replaced pod would show as a further ReplicaSet or a new UID.
+func (m *chartMove) identities() []string { return m.uids(adoptedKinds + ",configmaps,replicasets,pods") }
+
+func (m *chartMove) recordPods() {
+	m.kubectl("rollout", "status", "deployments")
+	m.Eventually(func() string { return m.kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.deletionTimestamp}") }).Should(BeEmpty())
+	m.before = m.identities()
+}
+
+func (m *chartMove) expectSamePods() {
+	m.t.Helper()
+	m.kubectl("rollout", "status", "deployments")
+	m.Expect(m.identities()).To(ConsistOf(m.before))
+}
+
+// prepareChart follows the steps that change the chart.
+func (m *chartMove) prepareChart() {
+	m.run(m.copyTemplate)
+	m.refuses(m.compare, "name: worker") // the list still lacks that file
+
+	page, err := os.ReadFile(filepath.Join("../../..", helmPage))
+	m.Expect(err).NotTo(HaveOccurred())
+	list := regexp.MustCompile(`\{\{- \$files := .*`)
+	m.edit("chart/templates/applications.yaml", func(template string) string { return list.ReplaceAllLiteralString(template, string(list.Find(page))) })
+	m.run(m.compare)
+}
+
+// handOver follows the steps up to the upgrade that creates the Applications.
+func (m *chartMove) handOver() {
+	policy, err := manual.Manifest(helmPage, "## Steps")
+	m.Expect(err).NotTo(HaveOccurred())
+	m.edit(m.values, func(values string) string { return values + strings.TrimSpace(policy) + "\n" })
+	output := m.refuses(m.upgrade, "kubectl annotate")
+	m.run(strings.Join(regexp.MustCompile(`(?m)^kubectl .*`).FindAllString(output, -1), "\n"))
+	m.run(m.upgrade)
+}
+
+// expectAsUntouchedChart compares the Deployments with those that the chart from before the move gives for the same values.
+func (m *chartMove) expectAsUntouchedChart() {
+	m.t.Helper()
+	plain := m.inNewNamespace("plain")
+	m.run("helm template shop chart-before --values prod.yaml | kubectl create --filename=- --namespace=" + plain.namespace)
+	for _, name := range []string{"web", "worker"} {
+		got, want := &appsv1.Deployment{}, &appsv1.Deployment{}
+		m.Expect(m.env.Client.Get(m.t.Context(), client.ObjectKey{Namespace: m.namespace, Name: name}, got)).To(Succeed())
+		m.Expect(m.env.Client.Get(m.t.Context(), client.ObjectKey{Namespace: plain.namespace, Name: name}, want)).To(Succeed())
+		m.Expect(got.Spec).To(BeComparableTo(want.Spec))
+		for key, value := range want.Labels {
+			m.Expect(got.Labels).To(HaveKeyWithValue(key, value))
+		}
+	}
+	plain.kubectl("delete", "deployments,horizontalpodautoscalers", "--all")
+}
+
+// moveChart follows the page from its first step to going back. A client-side release stays client-side, as under Helm 3.
+func moveChart(j *journey, values string) {
+	m := newChartMove(j, values)
+	if j.isClientSide {
+		m.release = strings.Replace(m.release, "--server-side=true", "--server-side=false", 1)
+	}
+	m.prepareChart()
+	m.refuses(m.upgrade+" --set applicationPolicy=Delete", "Deployment web is not adopted yet")
+	m.handOver()
+	m.Eventually(m.deployment).Should(HaveField("OwnerReferences", HaveLen(1)))
+	m.refuses(m.upgrade, "kubectl application adopt web")
+	m.run(m.adopt)
+	m.run(m.release)
+	m.expectSamePods()
+
+	j.t.Log("changing the tag, a limit, the variables and the ConfigMap")
+	m.edit(values, func(text string) string {
+		return strings.Replace(text, "memory: 512Mi\n", "", 1) + "image: {tag: '2'}\nmemory: 1Gi\nenv: {LEGACY: null}\nsettings: {region: south}\n"
+	})
+	m.run(m.release)
+	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(And(HaveField("Image", "shop:2"), HaveField("Env", HaveLen(1)))))
+	m.expectAsUntouchedChart()
+	m.recordPods()
+
+	j.t.Log("going back from the policy Delete")
+	m.run(m.upgrade + " --set applicationPolicy=Delete")
+	m.refuses(m.upgrade+" --set applicationPolicy=", "this upgrade would delete the pods of web")
+	goBack, err := manual.Script(helmPage, "## Going back")
+	m.Expect(err).NotTo(HaveOccurred())
+	m.run(goBack)
+	m.Eventually(func() []string { return m.uids("appl") }).Should(BeEmpty())
+	m.expectSamePods()
+	m.run(m.upgrade + " --set applicationPolicy=,image.tag=3")
+	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "shop:3")))
+}
+
+// moveImportedChart follows the section for a release that has been imported, and not upgraded since.
+func moveImportedChart(j *journey) {
+	m := newChartMove(j, "prod.yaml")
+	output, err := m.try("kubectl application import web --adopt --field-manager=helm --namespace shop")
+	m.Expect(err).NotTo(HaveOccurred())
+	beforeQuestion, afterQuestion, _ := strings.Cut(output, "Proceed?")
+	m.Expect(beforeQuestion).To(And(ContainSubstring("the chart's values will no longer reach"), ContainSubstring(helmPage)))
+	m.Expect(afterQuestion).To(ContainSubstring(helmPage))
+	m.prepareChart()
+	m.refuses(m.upgrade+" --set applicationPolicy=Orphan", "replacing it would delete its Service")
+
+	m.run("kubectl delete appl/web --namespace shop")
+	m.run(m.upgrade + " --force-conflicts")
+	m.run("kubectl annotate service/web hpa/web --namespace shop helm.sh/resource-policy-")
+	m.handOver()
+	m.run(m.adopt)
+	m.expectSamePods()
+	m.edit(m.values, func(text string) string { return text + "image: {tag: '2'}\n" })
+	m.run(m.release)
+	m.expectAsUntouchedChart()
+}
+
+// cureFailedUpgrade shows that client-side Helm keeps the image of a failed upgrade, and that the page's flag removes it.
+func cureFailedUpgrade(j *journey) {
+	j.isClientSide = true
+	m := newChartMove(j, "staging.yaml")
+	m.prepareChart()
+	m.handOver()
+	m.run(m.adopt)
+
+	// The hook's invalid name fails the upgrade after its objects have been applied.
+	const hook = "{apiVersion: v1, kind: ConfigMap, metadata: {name: IN_VALID, annotations: {helm.sh/hook: post-upgrade}}}"
+	m.run("echo '" + hook + "' > chart/templates/hook.yaml")
+	m.refuses(m.upgrade+" --set image.tag=bad", "post-upgrade")
+	m.run("rm chart/templates/hook.yaml")
+	m.run(m.upgrade)
+	m.expectImage("shop:bad")
+
+	m.run(m.release)
+	m.expectImage("shop:1")
+}

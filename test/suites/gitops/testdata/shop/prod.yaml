@@ -1,0 +1,2 @@
+autoscaling: {enabled: true}
+memory: 512Mi
