@@ -53,8 +53,10 @@ takes the imported fields from their former owners, so that the next release cau
 interrupted or times out, run it again: an existing Application gets only the remaining steps.
 
 If Helm, Flux or Argo CD deploys the objects, --adopt first gives them that tool's keep annotations, so that they stay when you remove
-their manifests. Before it asks, it says what to change in the source, and which commands still delete the objects. For Helm, the example
-chart in deploy/samples/chart takes the printed spec as a value, so that image.tag keeps working.
+their manifests. Before it asks, it says what to change in the source, and which commands still delete the objects.
+
+The Application is a snapshot of the objects, so a Helm chart's values will no longer reach them. To move a chart with all its values,
+follow deploy/docs/adopt-helm.md instead of this command.
 
 With --adopt, the command exits with 1 while a conflict blocks the Application, and prints the commands that end the conflict.
 
@@ -69,8 +71,8 @@ fields: a changed value may conflict, and a removed field stays.`,
   # Adopt all Deployments of a namespace
   kubectl application import --all --adopt --namespace shop > apps.yaml
 
-  # Convert a chart
-  helm template web ./chart | kubectl application import -f -`,
+  # Convert manifests without a cluster
+  kubectl application import -f deployment.yaml,service.yaml > app.yaml`,
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: f.CompleteFrom(candidates),
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },

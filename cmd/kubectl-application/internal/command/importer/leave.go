@@ -102,6 +102,9 @@ func (b *batch) printNextSteps() {
 		b.printCommands(slices.DeleteFunc(slices.Clone(protected), func(p *plan) bool { return len(p.InApplySet) == 0 }))
 	}
 	for _, d := range departures(protected) {
+		if d.deployer.RunsHelm() {
+			b.printLine("The chart's values no longer reach the adopted objects. To make them all work again, follow the last section of " + tools.HelmPage + ".")
+		}
 		endangered, safe := d.objects(func(p tools.Protection) bool { return p.Warning() != "" })
 		if safe != "" {
 			line := fmt.Sprintf("These objects have %s: %s. You can remove their manifests from the source", d.annotations(), safe)

@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -15,22 +18,34 @@ const orphanAdvice = "With deletionPolicy Orphan, the objects are kept if their 
 
 const rollbackDeletes = "Without it, a revert or a helm rollback to before the adoption deletes the workload."
 
+const snapshotWarning = "Warning: the Application is a snapshot of a Helm chart's output, so the chart's values will no longer reach the adopted objects. " +
+	"To keep all values working, do not adopt the objects with this command, but follow " + tools.HelmPage + "."
+
 // Advice returns the lines that apply to all new Applications alike, and are therefore not comments in each of them. The long
 // form has those comments, because its document does not change between releases.
 func (pl *Planner) Advice(plans []*Plan) []string {
 	converted := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Exists || p.Err != nil })
-	if len(converted) == 0 || pl.Form == conversion.LongForm {
-		return nil
+	var lines []string
+	if slices.ContainsFunc(converted, (*Plan).isFromChart) {
+		lines = append(lines, snapshotWarning)
 	}
+	if len(converted) == 0 || pl.Form == conversion.LongForm {
+		return lines
+	}
+	lines = append(lines, orphanAdvice)
 	if !pl.FromFiles || pl.Adopt {
-		return []string{orphanAdvice}
+		return lines
 	}
 	subject, command := "a Deployment", "kubectl application import deployment/NAME --adopt"
 	if len(converted) == 1 {
 		subject, command = "Deployment "+converted[0].Name, converted[0].adoptCommand()
 	}
-	return []string{orphanAdvice, fmt.Sprintf("If %s is already running, do not replace its manifest with the Application: Flux, Argo CD or Helm "+
-		"would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps: %s", subject, command)}
+	return append(lines, fmt.Sprintf("If %s is already running, do not replace its manifest with the Application: Flux, Argo CD or Helm "+
+		"would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps: %s", subject, command))
+}
+
+func (p *Plan) isFromChart() bool {
+	return tools.Helm.Tracks(p.deployment) || slices.ContainsFunc(p.Live, func(live *unstructured.Unstructured) bool { return tools.Helm.Tracks(live) })
 }
 
 func (s *Source) adoptCommand() string {

@@ -15,11 +15,15 @@ func (t *Tool) Leaving() []string { return leaving[t] }
 // RunsHelm reports whether the tool installs charts, whose releases choose their own namespaces.
 func (t *Tool) RunsHelm() bool { return t == Helm || t == FluxHelm }
 
+// HelmPage is the manual's page on moving a chart so that all its values keep working.
+const HelmPage = "deploy/docs/adopt-helm.md"
+
 const (
 	adoptEveryRelease = "Adopt every release of the chart first, each with its own import, before you remove their manifests from the chart. " +
 		"The upgrade of a release that is not adopted would delete its objects."
 	useExampleChart = `Replace their manifests with the template of the operator's example chart, deploy/samples/chart, and pass the printed spec ` +
-		`as the value "application". A plain copy of the Application would ignore values such as image.tag. The chart's README has the commands.`
+		`as the value "application". That suits one Deployment, and only the values under "application" and "image" have an effect. ` +
+		`The chart's README has the commands.`
 	changeNothingYet = "That upgrade must render exactly the printed spec, with the running image tag. Make changes in the next one, " +
 		"because a client-side release reports success without applying them."
 )
