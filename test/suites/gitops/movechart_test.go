@@ -94,11 +94,15 @@ func (m *chartMove) edit(file string, change func(string) string) {
 }
 
 // identities returns the UIDs of the objects that no step may replace. A replaced pod would show as a further ReplicaSet or a new UID.
-func (m *chartMove) identities() []string { return m.uids(adoptedKinds + ",configmaps,replicasets,pods") }
+func (m *chartMove) identities() []string {
+	return m.uids(adoptedKinds + ",configmaps,replicasets,pods")
+}
 
 func (m *chartMove) recordPods() {
 	m.kubectl("rollout", "status", "deployments")
-	m.Eventually(func() string { return m.kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.deletionTimestamp}") }).Should(BeEmpty())
+	m.Eventually(func() string {
+		return m.kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.deletionTimestamp}")
+	}).Should(BeEmpty())
 	m.before = m.identities()
 }
 
@@ -124,7 +128,7 @@ func (m *chartMove) prepareChart() {
 func (m *chartMove) handOver() {
 	policy, err := manual.Manifest(helmPage, "## Steps")
 	m.Expect(err).NotTo(HaveOccurred())
-	m.edit(m.values, func(values string) string { return values + strings.TrimSpace(policy) + "\n" })
+	m.edit(m.values, func(values string) string { return values + policy })
 	output := m.refuses(m.upgrade, "kubectl annotate")
 	m.run(strings.Join(regexp.MustCompile(`(?m)^kubectl .*`).FindAllString(output, -1), "\n"))
 	m.run(m.upgrade)
@@ -176,6 +180,9 @@ func moveChart(j *journey, values string) {
 	m.refuses(m.upgrade+" --set applicationPolicy=", "this upgrade would delete the pods of web")
 	goBack, err := manual.Script(helmPage, "## Going back")
 	m.Expect(err).NotTo(HaveOccurred())
+	if j.isClientSide {
+		goBack = strings.NewReplacer(" --server-side=true", "", " --force-conflicts", "").Replace(goBack)
+	}
 	m.run(goBack)
 	m.Eventually(func() []string { return m.uids("appl") }).Should(BeEmpty())
 	m.expectSamePods()

@@ -25,7 +25,7 @@ spec:
         {{- range $name, $value := .Values.env }}
         - {name: {{ $name }}, value: {{ quote $value }}}
         {{- end }}
-        resources: {requests: {cpu: 10m}, limits: {memory: {{ .Values.memory }}}}
+        resources: {requests: {cpu: 0.1}, limits: {memory: {{ .Values.memory }}}}
 ---
 apiVersion: v1
 kind: Service
