@@ -56,3 +56,16 @@ func allowReading(ctx context.Context) {
 		return kubectl(ctx, "", "auth", "can-i", "get", "secrets", "--as=viewer", "--namespace="+namespace).code
 	}).Should(BeZero())
 }
+
+// permissionWarning matches the plugin's words for a forbidden request.
+const permissionWarning = "(?i)may not|forbidden|cannot (be checked|check|record)"
+
+// bindSampleRole gives a Role of deploy/samples/roles.yaml to the user of the same name, and waits until it takes effect.
+func bindSampleRole(ctx context.Context, role string) {
+	GinkgoHelper()
+	kubectlSucceedsHere(ctx, "apply", "--filename=../../../deploy/samples/roles.yaml")
+	kubectlSucceedsHere(ctx, "create", "rolebinding", role, "--role="+role, "--user="+role)
+	Eventually(ctx, func() int {
+		return kubectl(ctx, "", "auth", "can-i", "list", "pods", "--as="+role, "--namespace="+namespace).code
+	}).Should(BeZero())
+}

@@ -30,14 +30,17 @@ func provokeSevenConflicts(ctx context.Context) {
 var _ = Describe("Seven conflicts with two managers", func() {
 	BeforeEach(func(ctx SpecContext) { provokeSevenConflicts(ctx) })
 
-	DescribeTable("are resolved by the single command printed by kubectl application status:", func(ctx SpecContext, input string, image string, replicas int) {
-		shown := plugin(ctx, "status", "web")
+	DescribeTable("are resolved by the single command printed by kubectl application status, under the sample Role:", func(ctx SpecContext, input string, image string, replicas int) {
+		bindSampleRole(ctx, "application-on-call")
+		shown := plugin(ctx, "status", "web", "--as=application-on-call")
 		Expect(shown.code).To(Equal(1))
 		Expect(strings.Count(shown.stdout, "\n")).To(BeNumerically("<", 40))
 		next := commandsIn(shown.stdout)
 		Expect(next).To(HaveLen(1))
 		r := pasteWithInput(ctx, next[0], input)
 		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(next[0]).To(ContainSubstring("--as=application-on-call"))
+		Expect(shown.stderr + r.stderr).NotTo(MatchRegexp(permissionWarning))
 
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "status", "web").code }).Should(BeZero())

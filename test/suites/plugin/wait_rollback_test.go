@@ -30,11 +30,19 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		awaitRollout(ctx)
 	}
 
-	It("takes the manual's CI job through a patch of the Application, a failing release and the next good one", func(ctx SpecContext) {
-		Expect(runManualJob(ctx, "{image: 'a:1', replicas: 2}").code).To(BeZero())
+	It("takes the manual's CI job through a patch of the Application, a failing release and the next good one, under the sample Role", func(ctx SpecContext) {
+		bindSampleRole(ctx, "application-release")
+		runJob := func(spec string) result {
+			const asPipeline = `kubectl() { command kubectl "$@" --as=application-release; }` + "\n"
+			r := runWithFile(ctx, asPipeline+manualScript("## In a CI pipeline")+" --stable-for=1s", spec)
+			Expect(r.stderr).NotTo(MatchRegexp(permissionWarning))
+			return r
+		}
+		kubectlSucceedsHere(ctx, "create", "configmap", "settings")
+		Expect(runJob("{image: 'a:1', replicas: 2, port: 80, expose: ClusterIP, disruptionBudget: {}, envFrom: [{configMapRef: {name: settings}}]}").code).To(BeZero())
 		kubectlSucceedsHere(ctx, "patch", "appl/web", "--type=merge", `--patch={"spec":{"replicas":3}}`)
 
-		r := runManualJob(ctx, failing)
+		r := runJob(withField("port: 80, expose: ClusterIP, disruptionBudget: {}", failing))
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(ContainSubstring("ProgressDeadlineExceeded"), Not(ContainSubstring("rolled out either"))))
 		Expect(r.stdout).To(And(ContainSubstring("has rolled out with image a:1"), ContainSubstring("was rolled back to revision 1"),
@@ -42,7 +50,7 @@ var _ = Describe("The wait command with --rollback-on-failure", withControllers,
 		Expect(theContainer(ctx)).To(And(HaveField("Image", "a:1"), HaveField("Env", BeEmpty())))
 		Expect(theDeployment(ctx).Status).To(And(HaveField("Replicas", BeEquivalentTo(2)), HaveField("AvailableReplicas", BeEquivalentTo(2))))
 
-		Expect(runManualJob(ctx, "{image: 'a:3', replicas: 2}").code).To(BeZero())
+		Expect(runJob("{image: 'a:3', replicas: 2}").code).To(BeZero())
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 		Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonRolledOut).Should(ContainElements(
 			HaveField("Note", HavePrefix("Revision 1 with image a:1: ")), HaveField("Note", HavePrefix("Revision 4 with image a:3: "))))
