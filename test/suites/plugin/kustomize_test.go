@@ -9,7 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-var _ = Describe("An Application that is imported from a kustomization", func() {
+var _ = Describe("An Application that was imported from the output of kustomize", func() {
 	It("draws a warning from render, diff and wait until a new configuration reaches its pods", withControllers, func(ctx SpecContext) {
 		folder := GinkgoT().TempDir()
 		write := func(name, content string) {
@@ -17,7 +17,7 @@ var _ = Describe("An Application that is imported from a kustomization", func() 
 		}
 		kustomize := "--kustomize=" + folder
 		release := func(level, more string) (warnings []string) {
-			write("kustomization.yaml", "resources: [web.yaml]\ncommonLabels: {team: shop}\n"+
+			write("kustomization.yaml", "namespace: "+namespace+"\nresources: [web.yaml]\ncommonLabels: {team: shop}\n"+
 				"configMapGenerator: [{name: settings, literals: [LEVEL="+level+"]}]\n"+more)
 			mustKubectl(ctx, "apply", kustomize)
 			for _, command := range [][]string{{"render"}, {"wait", "--stable-for=0"}, {"diff"}} {
@@ -40,11 +40,10 @@ var _ = Describe("An Application that is imported from a kustomization", func() 
 		generated := theDeployment(ctx).Spec.Template.Spec.Containers[0].EnvFrom[0].ConfigMapRef.Name
 		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
 		Expect(commentBreak.ReplaceAllString(file, " ")).To(And(
-			MatchRegexp("ConfigMap %s .*Write settings .*configurations: \\[kustomize.yaml\\]", generated),
+			MatchRegexp("ConfigMap %s .*Do not commit this file.*%s", generated, kustomizePage),
 			ContainSubstring("name: "+generated+"\n")))
 
-		By("changing the configuration, with the file as it was printed")
-		file = strings.Replace(file, "  namespace: "+namespace+"\n", "", 1) // the generated ConfigMap names no namespace either
+		By("committing the file nevertheless, and changing the configuration")
 		write("web.yaml", file)
 		Expect(release("debug", "")).To(And(HaveLen(3), HaveEach(MatchRegexp(`spec.envFrom\[0\].configMapRef.name .*%s`, generated))))
 		Expect(levelOfPods()).To(Equal("info"))

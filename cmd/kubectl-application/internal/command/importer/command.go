@@ -56,7 +56,8 @@ If Helm, Flux or Argo CD deploys the objects, --adopt first gives them that tool
 their manifests. Before it asks, it says what to change in the source, and which commands still delete the objects.
 
 The Application is a snapshot of the objects, so a Helm chart's values will no longer reach them. To move a chart with all its values,
-follow deploy/docs/adopt-helm.md instead of this command.
+follow deploy/docs/adopt-helm.md instead of this command. For the same reason, do not commit the import of an object that kustomize has built:
+convert the base with -f, as in deploy/docs/adopt-kustomize.md. Each object of a file that the output does not replace is reported as Skipped.
 
 With --adopt, the command exits with 1 while a conflict blocks the Application, and prints the commands that end the conflict.
 

@@ -42,6 +42,8 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 	}
 	want := "Warning: standard input, document 7: yaml: unmarshal errors: line 3: key \"a\" already set in map; the last one counts.\n" +
 		"Skipped: ConfigMap \"other\" of v1 is neither a Deployment nor a Service.\n" +
+		"Skipped: Service \"nginx-internal\" of v1 is not replaced: it selects the pods of deployment/nginx, " +
+		"but an Application has one Service, which serves only its own pods. Keep its manifest.\n" +
 		"The file leaves out these labels and annotations, which adopted objects keep: argocd.argoproj.io/tracking-id.\n"
 	if stderr != want {
 		t.Errorf("stderr is %q, want %q", stderr, want)
@@ -75,9 +77,11 @@ func TestGeneralAdviceIsPrintedOnceOnStandardError(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, advice := range []string{"Skipped: 2 objects", "get these labels", "With deletionPolicy Orphan", "is already running"} {
-		if strings.Count(stderr, advice) != 1 || strings.Count(stderr, "\n") != 4 {
-			t.Errorf("want four lines, and %q once:\n%s", advice, stderr)
+	for _, advice := range []string{
+		`Skipped: ConfigMap "web"`, `Skipped: ConfigMap "api"`, "get these labels", "With deletionPolicy Orphan", "adopt-kustomize.md", "is already running",
+	} {
+		if strings.Count(stderr, advice) != 1 || strings.Count(stderr, "\n") != 6 {
+			t.Errorf("want six lines, and %q once:\n%s", advice, stderr)
 		}
 	}
 	if strings.Count(stdout, "#") != 3 || !strings.Contains(stdout, "  name: web\nspec:\n  # Container migrate has the same image") {
@@ -172,6 +176,24 @@ kind: Service
 		stdout, stderr, err := run(t, deployment+service, "-f-")
 		if err != nil || !strings.Contains(stdout+stderr, want) || strings.Contains(stdout, "null") {
 			t.Errorf("%s: %v\n%s%s", service, err, stderr, stdout)
+		}
+	}
+}
+
+func TestAutoscalerOrBudgetOfAnotherNameIsReportedAsSkipped(t *testing.T) {
+	const deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {a: b}}, template: {
+  metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}
+---
+`
+	for _, object := range []string{
+		"apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nspec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}",
+		"apiVersion: policy/v1\nkind: PodDisruptionBudget\nspec: {maxUnavailable: 1, selector: {matchLabels: {a: b}}}",
+	} {
+		for name, want := range map[string]int{"web": 0, "other": 1} {
+			_, stderr, err := run(t, "---\n"+deployment+object+"\nmetadata: {name: "+name+"}", "-f-")
+			if err != nil || strings.Count(stderr, "Skipped: ") != want {
+				t.Errorf("%s\nnamed %s: %v\n%s", object, name, err, stderr)
+			}
 		}
 	}
 }

@@ -3,13 +3,11 @@ package importer
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -46,7 +44,9 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 			}
 		}
 	}
-	o.printOtherKinds(skipped)
+	for _, object := range skipped {
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
+	}
 	sources := manifests.Sources(o.autoscalers(ctx, c))
 	if len(sources) == 0 {
 		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.input.Names(), ", "))
@@ -61,18 +61,13 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 	return sources, nil
 }
 
-// printOtherKinds prints one line about all objects whose kind cannot be imported.
-func (o *options) printOtherKinds(objects []manifest.Object) {
-	kinds := map[string]bool{}
-	for _, object := range objects {
-		kinds[printable.Text(object.GetKind())] = true
-	}
-	switch {
-	case len(objects) == 1:
-		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", objects[0])
-	case len(objects) > 1:
-		fmt.Fprintf(o.factory.ErrOut, "Skipped: %d objects that cannot be part of an Application (%s). Keep their manifests.\n",
-			len(objects), strings.Join(slices.Sorted(maps.Keys(kinds)), ", "))
+// printUnreplaced names the objects of the files that belong to an imported Deployment, but not to its Application.
+func (b *batch) printUnreplaced() {
+	converted := slices.DeleteFunc(b.importPlans(), func(p *importing.Plan) bool {
+		return p.Document == nil || p.Exists || p.Err != nil || p.Refusal != nil
+	})
+	for _, left := range importing.NotAdopted(converted, false) {
+		b.printLine(fmt.Sprintf("Skipped: %s is not replaced: %s. Keep its manifest.", manifest.Object{Unstructured: left.Object}, left.Reason))
 	}
 }
 

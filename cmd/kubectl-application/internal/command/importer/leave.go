@@ -96,15 +96,15 @@ func (b *batch) printSourceChanges(plans []*plan) {
 // printNextSteps reminds the user of the change in each tool's source, and prints the command that follows it.
 func (b *batch) printNextSteps() {
 	protected := b.matching(func(p *plan) bool { return p.Exists && p.protected })
+	if slices.ContainsFunc(protected, func(p *plan) bool { return p.IsFromChart() }) {
+		b.printLine("The chart's values no longer reach the adopted objects. To make them all work again, follow the last section of " + tools.HelmPage + ".")
+	}
 	if objects := inApplySet(protected); objects != "" {
 		b.printLine("Replace the manifests of " + objects + ` with the Application before the next "kubectl apply --prune". ` +
 			"An apply of the old manifests puts the label back, and the apply after it deletes the objects. If that first apply has happened, run this again:")
 		b.printCommands(slices.DeleteFunc(slices.Clone(protected), func(p *plan) bool { return len(p.InApplySet) == 0 }))
 	}
 	for _, d := range departures(protected) {
-		if d.deployer.RunsHelm() {
-			b.printLine("The chart's values no longer reach the adopted objects. To make them all work again, follow the last section of " + tools.HelmPage + ".")
-		}
 		endangered, safe := d.objects(func(p tools.Protection) bool { return p.Warning() != "" })
 		if safe != "" {
 			line := fmt.Sprintf("These objects have %s: %s. You can remove their manifests from the source", d.annotations(), safe)

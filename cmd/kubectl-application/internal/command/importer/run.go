@@ -80,6 +80,9 @@ func (o *options) run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
+	if !fromCluster {
+		b.printUnreplaced()
+	}
 	b.printNewLabels(dryRuns)
 	b.printLeftOutMetadata()
 	for _, line := range planner.Advice(b.importPlans()) {

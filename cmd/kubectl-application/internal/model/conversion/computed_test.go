@@ -55,7 +55,7 @@ func TestVersionInTheSelectorIsNotNoted(t *testing.T) {
 
 func TestNameThatKustomizeHasGeneratedIsNotedOnce(t *testing.T) {
 	for name, tc := range map[string]struct{ container, want string }{
-		"a ConfigMap": {"envFrom: [{configMapRef: {name: settings-2748f727mg}}]", "Write settings instead"},
+		"a ConfigMap": {"envFrom: [{configMapRef: {name: settings-2748f727mg}}]", "Convert the base instead"},
 		"a Secret in two variables": {
 			"env: [{name: A, valueFrom: {secretKeyRef: {name: db-2748f727mg, key: a}}}, {name: B, valueFrom: {secretKeyRef: {name: db-2748f727mg, key: b}}}]",
 			"Secret db-2748f727mg seems to be generated",

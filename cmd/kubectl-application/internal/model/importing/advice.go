@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/kustomize"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
@@ -18,21 +19,29 @@ const orphanAdvice = "With deletionPolicy Orphan, the objects are kept if their 
 
 const rollbackDeletes = "Without it, a revert or a helm rollback to before the adoption deletes the workload."
 
-const snapshotWarning = "Warning: the Application is a snapshot of a Helm chart's output, so the chart's values will no longer reach the adopted objects. " +
+const snapshotAdvice = "The Application is a snapshot of a Helm chart's output, so the chart's values will no longer reach the adopted objects. " +
 	"To keep all values working, do not adopt the objects with this command, but follow " + tools.HelmPage + "."
+
+// kustomizeAdvice is always printed, because kustomize leaves no trace in an object.
+const kustomizeAdvice = "If kustomize builds these objects, follow " + kustomize.Page + ": convert the base, and adopt each Deployment under its live name. " +
+	"Do not commit the import of a live object or of an overlay."
 
 // Advice returns the lines that apply to all new Applications alike, and are therefore not comments in each of them. The long
 // form has those comments, because its document does not change between releases.
 func (pl *Planner) Advice(plans []*Plan) []string {
 	converted := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Exists || p.Err != nil })
 	var lines []string
-	if slices.ContainsFunc(converted, (*Plan).isFromChart) {
-		lines = append(lines, snapshotWarning)
+	isFromChart := slices.ContainsFunc(converted, (*Plan).IsFromChart)
+	if isFromChart {
+		lines = append(lines, snapshotAdvice)
 	}
 	if len(converted) == 0 || pl.Form == conversion.LongForm {
 		return lines
 	}
 	lines = append(lines, orphanAdvice)
+	if !isFromChart {
+		lines = append(lines, kustomizeAdvice)
+	}
 	if !pl.FromFiles || pl.Adopt {
 		return lines
 	}
@@ -40,11 +49,16 @@ func (pl *Planner) Advice(plans []*Plan) []string {
 	if len(converted) == 1 {
 		subject, command = "Deployment "+converted[0].Name, converted[0].adoptCommand()
 	}
+	remedy := "Adopt it first, and follow the printed steps: " + command
+	if isFromChart {
+		remedy = "Follow " + tools.HelmPage + " instead."
+	}
 	return append(lines, fmt.Sprintf("If %s is already running, do not replace its manifest with the Application: Flux, Argo CD or Helm "+
-		"would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps: %s", subject, command))
+		"would delete it, and the operator would create a new one. %s", subject, remedy))
 }
 
-func (p *Plan) isFromChart() bool {
+// IsFromChart reports whether Helm has rendered the Deployment, or a live object of the plan.
+func (p *Plan) IsFromChart() bool {
 	return tools.Helm.Tracks(p.deployment) || slices.ContainsFunc(p.Live, func(live *unstructured.Unstructured) bool { return tools.Helm.Tracks(live) })
 }
 

@@ -15,6 +15,7 @@ import (
 
 // LeftOut is an object that no Application adopts, so that its manifest is still needed.
 type LeftOut struct {
+	Object *unstructured.Unstructured
 	// Reference names the object as TYPE/NAME.
 	Reference, Reason string
 }
@@ -36,7 +37,7 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 		for _, object := range objects {
 			if object != nil && !seen[keyOf(object)] && metav1.GetControllerOf(object) == nil && !isAPIServer(object) {
 				seen[keyOf(object)] = true
-				list = append(list, LeftOut{Reference: strings.ToLower(object.GetKind()) + "/" + object.GetName(), Reason: reason})
+				list = append(list, LeftOut{Object: object, Reference: strings.ToLower(object.GetKind()) + "/" + object.GetName(), Reason: reason})
 			}
 		}
 	}

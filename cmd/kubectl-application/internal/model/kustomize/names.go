@@ -31,7 +31,8 @@ type Reference struct {
 
 // Remedy is the step after which the field follows the generated name.
 func (r Reference) Remedy() string {
-	return fmt.Sprintf("Write %s instead, without any namePrefix or nameSuffix. Then, unless you have done so, %s", r.PlainName, AddConfiguration)
+	return fmt.Sprintf("If the file is the import of a live object, check your overlays as in %s. "+
+		"Write %s instead, without any namePrefix or nameSuffix. Then, unless you have done so, %s", Page, r.PlainName, AddConfiguration)
 }
 
 // nameReference is an entry of Configuration: the fields that refer to objects of a kind.

@@ -1,5 +1,7 @@
 package tools
 
+import "mycompany.io/application-operator/cmd/kubectl-application/internal/model/kustomize"
+
 // Deployer returns the program that deploys the object. That is the protection's tool, unless Flux runs Helm.
 func (p Protection) Deployer() *Tool {
 	if p.Tool == Helm && FluxHelm.Tracks(p.Object) {
@@ -24,6 +26,8 @@ const (
 	useExampleChart = `Replace their manifests with the template of the operator's example chart, deploy/samples/chart, and pass the printed spec ` +
 		`as the value "application". That suits one Deployment, and only the values under "application" and "image" have an effect. ` +
 		`The chart's README has the commands.`
+	replaceInOneCommit = "Replace their manifests with the Application, in one commit. Until then, a sync can restore the values of the old manifests. " +
+		"If kustomize builds them, commit the converted base, and not the printed Application, as in " + kustomize.Page + "."
 	changeNothingYet = "That upgrade must render exactly the printed spec, with the running image tag. Make changes in the next one, " +
 		"because a client-side release reports success without applying them."
 )
@@ -54,11 +58,11 @@ var leaving = map[*Tool][]string{
 			"and one that is forced to replace objects removes the annotation.",
 	},
 	Flux: {
-		"Replace their manifests with the Application, in one commit. Until then, a sync can restore the values of the old manifests.",
+		replaceInOneCommit,
 		"Pruning their namespace still deletes them. If the namespace is in the source, leave it there.",
 	},
 	ArgoCD: {
-		"Replace their manifests with the Application, in one commit. Until then, a sync can restore the values of the old manifests.",
+		replaceInOneCommit,
 		"Make Argo CD delete in the background, because no annotation protects them from its default, foreground deletion. " +
 			"Give its application the sync option PrunePropagationPolicy=background and, in place of its present finalizer, " +
 			`resources-finalizer.argocd.argoproj.io/background. Run "argocd app delete" only with --propagation-policy=background.`,
