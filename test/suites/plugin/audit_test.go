@@ -99,7 +99,7 @@ func isImport(e cluster.Event) bool {
 	annotations, _ := consent.Metadata["annotations"].(map[string]any)
 	name, exists := annotations[v1alpha1.AnnotationAdopt]
 	return len(annotations) == 1 && exists && e.FieldManager() == adoptionManager &&
-		(name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress"))
+		(name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress" || name == "api-prod"))
 }
 
 // isProtection reports whether a write changes only keep annotations or removes the ApplySet's label, on an object that it identifies by UID.

@@ -22,7 +22,7 @@ var root = filepath.Join("..", "..", "..")
 
 var (
 	consoleBlock = regexp.MustCompile("(?s)```console\n(.*?)```")
-	yamlBlock    = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+	yamlBlock    = regexp.MustCompile("(?s)( *)```yaml\n(.*?)```")
 	shellBlock   = regexp.MustCompile("(?s)```sh\n(.*?)```")
 	nextHeading  = regexp.MustCompile(`(?m)^##+ `)
 )
@@ -46,15 +46,28 @@ func Commands(page, heading string) ([]Command, error) {
 
 // Manifest returns the first YAML block of a section. Its arguments are those of Commands.
 func Manifest(page, heading string) (string, error) {
-	section, err := readSection(page, heading)
+	manifests, err := Manifests(page, heading)
 	if err != nil {
 		return "", err
 	}
-	block := yamlBlock.FindStringSubmatch(section)
-	if block == nil {
-		return "", fmt.Errorf("%s has no YAML block under the heading %q", page, heading)
+	return manifests[0], nil
+}
+
+// Manifests returns all YAML blocks of a section, without the indentation of a list item. Its arguments are those of Commands.
+func Manifests(page, heading string) ([]string, error) {
+	section, err := readSection(page, heading)
+	if err != nil {
+		return nil, err
 	}
-	return block[1], nil
+	var manifests []string
+	for _, block := range yamlBlock.FindAllStringSubmatch(section, -1) {
+		indentation, text := block[1], block[2]
+		manifests = append(manifests, strings.ReplaceAll("\n"+text, "\n"+indentation, "\n")[1:])
+	}
+	if len(manifests) == 0 {
+		return nil, fmt.Errorf("%s has no YAML block under the heading %q", page, heading)
+	}
+	return manifests, nil
 }
 
 // Script returns the first shell block of a section. Its arguments are those of Commands.

@@ -1,0 +1,177 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/manual"
+	"mycompany.io/application-operator/test/support/suite"
+)
+
+const kustomizePage = "deploy/docs/adopt-kustomize.md"
+
+// repository is a copy of testdata/overlays that moves to Applications, beside its old checkout.
+type repository struct {
+	folder string
+	// tool is the field manager of a tool that syncs server-side, or empty for kubectl apply.
+	tool string
+	// These are the shell blocks of the page's steps.
+	convert, compare, adopt, preview, list, apply string
+}
+
+// overlay is an environment of the repository.
+type overlay struct{ name, namespace, deployments string }
+
+func newRepository(tool string, overlays []overlay) *repository {
+	root := GinkgoT().TempDir()
+	r := &repository{folder: filepath.Join(root, "new"), tool: tool}
+	for _, checkout := range []string{"old", "new"} {
+		Expect(os.CopyFS(filepath.Join(root, checkout), os.DirFS("testdata/overlays"))).To(Succeed())
+		for _, o := range overlays {
+			r.edit("../"+checkout+"/"+o.name+"/kustomization.yaml", "shop-"+o.name, o.namespace)
+		}
+	}
+	checkout, err := filepath.Abs("../../..")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(os.Symlink(checkout, filepath.Join(root, "application-operator"))).To(Succeed())
+
+	scripts, err := manual.Scripts(kustomizePage, "## Steps")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(scripts).To(HaveLen(6))
+	r.convert, r.compare, r.adopt, r.preview, r.list, r.apply = scripts[0], scripts[1], scripts[2], scripts[3], scripts[4], scripts[5]
+	if tool != "" {
+		r.adopt = strings.Replace(r.adopt, "--adopt", "--adopt --field-manager="+tool, 1)
+		r.apply += " --server-side --force-conflicts --field-manager=" + tool
+	}
+	return r
+}
+
+// edit replaces pairs of texts in a file.
+func (r *repository) edit(file string, pairs ...string) {
+	GinkgoHelper()
+	content := r.read(file)
+	for i := 0; i < len(pairs); i += 2 {
+		Expect(content).To(ContainSubstring(pairs[i]))
+		content = strings.Replace(content, pairs[i], pairs[i+1], 1)
+	}
+	r.write(file, content)
+}
+
+func (r *repository) read(file string) string {
+	content, err := os.ReadFile(filepath.Join(r.folder, file))
+	Expect(err).NotTo(HaveOccurred())
+	return string(content)
+}
+
+func (r *repository) write(file, content string) {
+	Expect(os.WriteFile(filepath.Join(r.folder, file), []byte(content), 0o600)).To(Succeed())
+}
+
+// try runs a script of the page, which shows prod, for an overlay.
+func (r *repository) try(ctx context.Context, o overlay, script string) result {
+	GinkgoHelper()
+	script = strings.NewReplacer("web-prod", o.deployments, "shop-prod", o.namespace, "prod", o.name).Replace(script)
+	return paste(ctx, fmt.Sprintf("cd '%s'\n%s", r.folder, script))
+}
+
+func (r *repository) run(ctx context.Context, o overlay, script string) result {
+	GinkgoHelper()
+	outcome := r.try(ctx, o, "set -e\n"+script)
+	Expect(outcome.code).To(BeZero(), "%s\n%s%s", script, outcome.stdout, outcome.stderr)
+	return outcome
+}
+
+// rewrite makes the edits of steps 1 to 4.
+func (r *repository) rewrite(ctx context.Context, prod overlay) {
+	By("converting the base and the overlay's own Deployment, and keeping the skipped Service")
+	Expect(r.run(ctx, prod, r.convert).stderr).To(ContainSubstring(`Skipped: Service "web-peers"`))
+	_, skipped, _ := strings.Cut(r.read("base/service.yaml"), "---\n")
+	r.write("base/service.yaml", skipped)
+	r.edit("base/kustomization.yaml", "resources: [deployment.yaml,", "configurations: [kustomize.yaml]\nresources: [app.yaml,")
+	r.run(ctx, prod, "kubectl application import -f prod/api.yaml > prod/app.yaml")
+	r.edit("prod/kustomization.yaml", "api.yaml", "app.yaml")
+
+	By("replacing the overlay's budget with a patch")
+	const budget = "- target: {kind: Application, name: web}\n" +
+		`  patch: '- {op: add, path: /spec/disruptionBudget, value: {maxUnavailable: 1, unhealthyPodEvictionPolicy: ""}}'` + "\n"
+	r.edit("prod/kustomization.yaml", " budget.yaml,", "", "patches:\n", "patches:\n"+budget)
+
+	By("rewriting the patches, the replacement, the labels and the variable")
+	patches, err := manual.Manifests(kustomizePage, "## Steps")
+	Expect(err).NotTo(HaveOccurred())
+	r.edit("prod/kustomization.yaml", patches...)
+	r.edit("staging/kustomization.yaml", "kind: Deployment", "kind: Application", "/spec/template/spec/containers/0/", "/spec/")
+	r.edit("base/kustomization.yaml", "kind: Deployment", "kind: Application", "spec.template.spec.containers.0.", "spec.")
+	for _, name := range []string{"staging", "prod"} {
+		const fields = "\n  fields: [{group: application.mycompany.io, kind: Application, path: spec/labels, create: true}]"
+		r.edit(name+"/kustomization.yaml", "{stage: "+name+"}", "{stage: "+name+"}"+fields)
+	}
+	r.write("base/kustomize.yaml", r.read("base/kustomize.yaml")+"varReference: [{kind: Application, path: spec/env/value}]\n")
+
+	By("copying the name of the Service, which the comparison shows")
+	Expect(r.try(ctx, prod, r.compare).stdout).To(ContainSubstring("<   name: orders-prod"))
+	r.edit("prod/app.yaml", "serviceName: orders", "serviceName: orders-prod")
+	r.edit("prod/ingress.yaml", "name: orders", "name: orders-prod")
+}
+
+// identities returns the UIDs of the objects that the move must not replace.
+func (r *repository) identities(ctx context.Context, o overlay) []string {
+	return strings.Fields(r.run(ctx, o, "kubectl rollout status deployments --namespace shop-prod >&2\n"+
+		"kubectl get deployments,replicasets,pods,services,ingresses,poddisruptionbudgets --namespace shop-prod --output='jsonpath={.items[*].metadata.uid}'").stdout)
+}
+
+var _ = DescribeTable("A kustomize repository moves over by the manual, and its later edits reach the pods", withControllers, func(ctx SpecContext, tool string) {
+	staging := overlay{name: "staging", namespace: suite.CreateNamespace(ctx, env), deployments: "web-staging"}
+	DeferCleanup(suite.DeleteWorkloads, env, staging.namespace)
+	prod := overlay{name: "prod", namespace: namespace, deployments: "web-prod api-prod"}
+	overlays := []overlay{staging, prod}
+	r := newRepository(tool, overlays)
+	applyOld := strings.Replace(r.apply, "-k prod", "-k ../old/prod", 1)
+	before := map[overlay][]string{}
+	for _, o := range overlays {
+		r.run(ctx, o, applyOld)
+		before[o] = r.identities(ctx, o)
+	}
+
+	r.rewrite(ctx, prod)
+	for _, o := range overlays {
+		By("comparing, adopting and merging " + o.name)
+		r.run(ctx, o, r.compare)
+		r.run(ctx, o, r.adopt)
+		ofChildren, ofObjects, _ := strings.Cut(r.preview, "\n")
+		Expect(r.try(ctx, o, ofChildren).stdout).To(BeEmpty())
+		Expect(r.try(ctx, o, ofObjects).stdout).NotTo(MatchRegexp(`(?m)^diff .*/(apps|v1|networking|policy)\.`))
+		Expect(r.try(ctx, o, r.list).stdout).To(And(ContainSubstring("< deployment.apps/web-"), Not(MatchRegexp("peers|ingress|configmap"))))
+		if tool != "" {
+			r.run(ctx, o, applyOld) // a sync before the merge
+		}
+		r.run(ctx, o, r.apply+"\n"+r.adopt)
+		Expect(r.identities(ctx, o)).To(ConsistOf(before[o]))
+	}
+
+	By("making the same edits in both checkouts")
+	for _, checkout := range []string{"../old/", ""} {
+		r.edit(checkout+"base/kustomization.yaml", "zone=east", "zone=west")
+		r.edit(checkout+"staging/kustomization.yaml", `newTag: "1"`, `newTag: "2"`, "64Mi", "96Mi")
+		r.edit(checkout+"prod/kustomization.yaml", `newTag: "1"`, `newTag: "2"`, "512Mi", "1Gi", "value: warn", "value: error")
+	}
+	for _, o := range overlays {
+		r.run(ctx, o, r.apply+"\nkubectl application wait -k prod --stable-for=0")
+
+		// The old repository would change nothing in the running objects.
+		const specs = ` --output='go-template={{range .items}}{{template "object" .}}{{else}}{{template "object" .}}{{end}}` +
+			`{{define "object"}}{{println .metadata.name .metadata.labels.stage .spec}}{{end}}'`
+		running := r.run(ctx, o, "kubectl get -k ../old/prod"+specs).stdout
+		Expect(running).To(And(ContainSubstring("web:2"), ContainSubstring("west")))
+		Expect(r.run(ctx, o, "kubectl replace -k ../old/prod --dry-run=server"+specs).stdout).To(Equal(running))
+	}
+},
+	Entry("with kubectl apply", ""),
+	Entry("with a server-side sync between the adoption and the merge", toolManager),
+)
