@@ -41,7 +41,7 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := "Warning: standard input, document 7: yaml: unmarshal errors: line 3: key \"a\" already set in map; the last one counts.\n" +
-		"Skipped: ConfigMap \"other\" of v1 is neither a Deployment nor a Service.\n" +
+		"Skipped: ConfigMap \"other\" of v1 is neither a Deployment nor a Service. Keep its manifest.\n" +
 		"Skipped: Service \"nginx-internal\" of v1 is not replaced: it selects the pods of deployment/nginx, " +
 		"but an Application has one Service, which serves only its own pods. Keep its manifest.\n" +
 		"The file leaves out these labels and annotations, which adopted objects keep: argocd.argoproj.io/tracking-id.\n"

@@ -45,7 +45,7 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 		}
 	}
 	for _, object := range skipped {
-		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service. Keep its manifest.\n", object)
 	}
 	sources := manifests.Sources(o.autoscalers(ctx, c))
 	if len(sources) == 0 {
@@ -64,7 +64,7 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 // printUnreplaced names the objects of the files that belong to an imported Deployment, but not to its Application.
 func (b *batch) printUnreplaced() {
 	converted := slices.DeleteFunc(b.importPlans(), func(p *importing.Plan) bool {
-		return p.Document == nil || p.Exists || p.Err != nil || p.Refusal != nil
+		return p.Exists || p.Refusal != nil // the output has their Applications, or the cluster does
 	})
 	for _, left := range importing.NotAdopted(converted, false) {
 		b.printLine(fmt.Sprintf("Skipped: %s is not replaced: %s. Keep its manifest.", manifest.Object{Unstructured: left.Object}, left.Reason))
