@@ -27,7 +27,7 @@ type ClaimsView interface {
 // Claims carries out the take, keep, resolve and give commands.
 type Claims struct {
 	// IsInteractive is set if the request prompts for each field. These prompts replace the confirmation, unless the
-	// plan also unblocks spec edits that a conflict has held back.
+	// plan also unblocks spec edits that a conflict has held back, or stops the Service's traffic.
 	IsInteractive bool
 	// MayKeepValues is set if the request can keep a live value, and with it an outage of the Service.
 	MayKeepValues bool
@@ -50,11 +50,13 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 		return err
 	}
 	c.view.Preview(plan)
+	hasWarned := c.warnOfLostTraffic(ctx, plan)
 	var result error
 	if plan.LeavesConflicts() { // the preview has listed the conflicts
 		result = cli.Found()
 	}
-	err = w.Run(ctx, Flow{Jobs: []*Job{c.job(name, plan)}, IsConfirmed: c.IsInteractive && len(plan.Unblocked()) == 0})
+	isConfirmed := c.IsInteractive && len(plan.Unblocked()) == 0 && !hasWarned
+	err = w.Run(ctx, Flow{Jobs: []*Job{c.job(name, plan)}, IsConfirmed: isConfirmed})
 	switch isCancelled := errors.Is(err, ErrCancelled); {
 	case isCancelled && plan.OnlyFollowsKeep(): // the spec already has the live values, so the keep command succeeds without moving claims
 		fmt.Fprintln(w.factory.Out, "\nNothing was changed; --yes skips the question.")
@@ -81,6 +83,21 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 		c.view.FinishAdoptions(w.client.Namespace, name)
 	}
 	return cmp.Or(err, result)
+}
+
+// warnOfLostTraffic warns if the Service would lose its pods, or if that cannot be checked. It reports whether it has warned.
+func (c *Claims) warnOfLostTraffic(ctx context.Context, plan *claims.Plan) bool {
+	if !c.request.ChangesValues {
+		return false
+	}
+	warning, err := plan.TrafficWarning(ctx, c.writer.client)
+	switch {
+	case err != nil:
+		c.writer.warn("cannot check that the Service of Application %s keeps its pods: %v", plan.State.App.Name, err)
+	case warning != "":
+		c.writer.warn("%s", warning)
+	}
+	return err != nil || warning != ""
 }
 
 // read plans the request for one Application, and checks the manager that --manager names.
@@ -121,6 +138,7 @@ func (c *Claims) RunMany(ctx context.Context, names []string, selector string) e
 		}
 		jobs = append(jobs, c.job(name, plan))
 		w.Println(name + ": " + c.view.Summary(plan))
+		c.warnOfLostTraffic(ctx, plan)
 	}
 	for n, name := range names {
 		if slices.Contains(names[:n], name) {

@@ -78,7 +78,7 @@ func (o *options) run(ctx context.Context, name string) error {
 		return claims.KeepAll(ctx, c, s, selection, o.unset)
 	}
 	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
-	request := claims.Request{Selection: selection, Changes: plan, CopiesValues: !o.unset}
+	request := claims.Request{Selection: selection, Changes: plan, CopiesValues: !o.unset, ChangesValues: true}
 	keep := write.New(o.factory, c, o.WriteOptions).Claims(request, view)
 	keep.MayKeepValues = true
 	return keep.Run(ctx, name)

@@ -29,7 +29,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Short: "Decide for each conflict whether to keep the live value or to take the field",
 		Long: `Ask for each conflict of an Application whether to keep the live value or to restore the Application's value. Fields to restore are
 then taken as by "kubectl application take", in one patch per object, and live values are kept as by "kubectl application keep". Nothing
-is changed before the last answer.`,
+is changed before the last answer. If the change also deploys edits that a conflict has held back, or if the Service would lose its pods,
+the command asks for a confirmation.`,
 		Example: `  # Decide field by field
   kubectl application resolve web
 
@@ -49,7 +50,7 @@ func (o *options) run(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	request := claims.Request{Selection: &children.Selection{}, Changes: (&decisions{options: o}).plan}
+	request := claims.Request{Selection: &children.Selection{}, Changes: (&decisions{options: o}).plan, ChangesValues: true}
 	resolve := write.New(o.factory, c, o.WriteOptions).Claims(request, claimview.Printer{Factory: o.factory, Redact: o.redact})
 	resolve.IsInteractive = true
 	resolve.MayKeepValues = true

@@ -110,7 +110,8 @@ func (o *options) run(ctx context.Context, names []string) error {
 		}
 	}
 	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
-	take := write.New(o.factory, c, o.WriteOptions).Claims(claims.Request{Selection: selection, Changes: plan}, view)
+	request := claims.Request{Selection: selection, Changes: plan, ChangesValues: !o.shared}
+	take := write.New(o.factory, c, o.WriteOptions).Claims(request, view)
 	if len(names) == 1 {
 		return take.Run(ctx, names[0])
 	}

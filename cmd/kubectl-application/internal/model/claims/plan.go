@@ -19,6 +19,8 @@ type Request struct {
 	Changes func(context.Context, *kube.Client, *state.State) ([]*Change, error)
 	// CopiesValues is set if the user expects the live values of the selected fields to enter the spec.
 	CopiesValues bool
+	// ChangesValues is set if the operator may apply other values afterwards, so that the Service can lose its pods.
+	ChangesValues bool
 }
 
 // Plan holds the changes of one Application, and the state on which they are based.

@@ -36,21 +36,9 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 	if plan, err := before.Plan(); err != nil || !plan.Blocked {
 		return Unblocked{}
 	}
-	child, settled := before, fieldpath.NewSet()
-	for _, change := range p.Changes { // changes that take fields precede the edit of the spec
-		var err error
-		switch {
-		case change.Kept != nil:
-			child, err = child.After(change.Kept.Edited)
-			if err != nil || child.Intent == nil {
-				return Unblocked{}
-			}
-		case change.Child.Object == before.Object && change.move == nil:
-			child = change.After
-			for i := range change.Fields {
-				settled.Insert(change.Fields[i].Path)
-			}
-		}
+	child, settled, err := p.childAfter(before)
+	if err != nil || child.Intent == nil {
+		return Unblocked{}
 	}
 	plan, err := child.Plan()
 	if err != nil || plan.Blocked {

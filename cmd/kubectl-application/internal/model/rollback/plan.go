@@ -48,6 +48,9 @@ type Plan struct {
 	// Running is the plan for the running revision. It is set if the spec already has an earlier release, which is held back.
 	// Either release can be the mistake, so this plan has no steps.
 	Running *Plan
+	// MayBeRemovalByHand is set in Running if that revision only lacks fields of the spec, and is not known to fail. Staying on it
+	// is then the first choice.
+	MayBeRemovalByHand bool
 	// Warnings are sentences without a final period. They are escaped.
 	Warnings []string
 

@@ -7,7 +7,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/applyconfigs/podhealth"
@@ -81,7 +80,7 @@ func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 	entry, isRecorded := revision.Recorded(s.App, rs)
 	runsAll := rs.Status.AvailableReplicas >= max(ptr.Deref(s.Deployment.Spec.Replicas, 1), 1)
 	switch {
-	case isFailing(s, rs):
+	case s.IsFailing(rs):
 		return Failing
 	case entry.Crashed && !hasRecovered(s, rs):
 		return Crashed
@@ -103,26 +102,9 @@ func StandingOf(s *state.State, rs *appsv1.ReplicaSet) Standing {
 
 func hasAvailablePods(rs *appsv1.ReplicaSet) bool { return rs.Status.AvailableReplicas > 0 }
 
-// isFailing reports whether a ReplicaSet has more pods with a failing container than other ready ones. Thus neither one bad pod
-// among many, nor a lost or full node, counts against a revision. If its pods cannot be listed, its status decides.
-func isFailing(s *state.State, rs *appsv1.ReplicaSet) bool {
-	if s.PodsErr != nil {
-		return rs.Status.Replicas > 0 && rs.Status.ReadyReplicas == 0
-	}
-	balance := 0
-	for _, pod := range activePods(s, rs) {
-		if podhealth.IsFailing(pod, s.PodsReadAt) {
-			balance--
-		} else if state.ReadyCondition(pod).Status == corev1.ConditionTrue {
-			balance++
-		}
-	}
-	return balance < 0
-}
-
 // hasRecovered reports whether all pods of a ReplicaSet have been ready for a minute, and none is between two crashes.
 func hasRecovered(s *state.State, rs *appsv1.ReplicaSet) bool {
-	pods := activePods(s, rs)
+	pods := s.ActivePods(rs)
 	if s.PodsErr != nil || len(pods) == 0 {
 		return false
 	}
@@ -134,14 +116,4 @@ func hasRecovered(s *state.State, rs *appsv1.ReplicaSet) bool {
 		}
 	}
 	return true
-}
-
-// activePods returns the pods of a ReplicaSet that have not ended, and are not being deleted.
-func activePods(s *state.State, rs *appsv1.ReplicaSet) (pods []*corev1.Pod) {
-	for i := range s.Pods {
-		if pod := &s.Pods[i]; metav1.IsControlledBy(pod, rs) && pod.DeletionTimestamp == nil && !podhealth.HasEnded(pod) {
-			pods = append(pods, pod)
-		}
-	}
-	return pods
 }

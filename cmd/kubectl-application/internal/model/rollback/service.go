@@ -20,6 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/portref"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/traffic"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -40,11 +41,8 @@ func (e *trafficError) Error() string {
 	return finding + "First " + e.remedy
 }
 
-// checkService fails if the rollback would take its pods from a port of the Service that works. If the Service would miss the restored
-// pods where it reaches none now, it only warns. That covers the route, which leads to a port of the Service.
-//
-// A port works if the predicted Service or the live one reaches serving pods. The two differ during a stalled release, while the
-// operator keeps the live Service on the old pods. It stops doing so once the rollback has ended that rollout.
+// checkService fails if the rollback would take its pods from a selector or a port that works, by the rule of package traffic. If the
+// Service would miss the restored pods where it reaches none now, it only warns. That covers the route, which leads to a port of the Service.
 func (p *Plan) checkService() error {
 	child, err := p.State.Child(appobject.Service)
 	if err != nil || child.Intent == nil {
@@ -70,29 +68,48 @@ func (p *Plan) checkService() error {
 		return err
 	}
 
-	// Check its selector, and then its ports.
-	restored := p.restoredPods()
-	current := []*corev1.PodTemplateSpec{&desired.Spec.Template, &p.State.Deployment.Spec.Template}
-	live := p.State.OwnService()
-	if !reach.Selects(&service.Spec, restored) {
-		selector := p.serviceField(service, selectorPath)
-		if !slices.ContainsFunc(current, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
-			return p.warnOfUnmatchedSelector(child, restored) // the Service may be meant for other pods
-		}
-		if len(p.servingPods(service)) > 0 || len(p.servingPods(live)) > 0 {
-			return &trafficError{
-				plan: p, field: selector, cause: "does not match the revision's pod labels",
-				remedy: "give the Service a selector that matches the pods of both releases",
-			}
-		}
-		p.warn("%s does not match the pod labels of revision %d, so the Service reaches no pod until you change its selector", selector.name, p.number)
+	before, after := p.State.App.ServicePort(), child.App.ServicePort()
+	change := traffic.Change{
+		Serving:       p.State.ServingPods(),
+		Pending:       []*corev1.PodTemplateSpec{&desired.Spec.Template, &p.State.Deployment.Spec.Template},
+		Live:          p.State.OwnService(),
+		IsLiveUnknown: p.State.Unreadable[appobject.Service] != nil,
+		Next:          service,
+		Pods:          p.restoredPods(),
+		RestoresPort:  before != nil && after != nil && *before != *after,
 	}
-	if before, after := p.State.App.ServicePort(), child.App.ServicePort(); before != nil && after != nil && *before != *after {
+	if loss := traffic.Check(change); loss != nil {
+		return p.refusalFor(service, loss)
+	}
+
+	// No working part is lost, but other parts may miss the restored pods.
+	if !traffic.Selects(service, change.Pods) {
+		if !slices.ContainsFunc(change.Pending, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
+			return p.warnOfUnmatchedSelector(child, change.Pods) // the Service may be meant for other pods
+		}
+		p.warn("%s does not match the pod labels of revision %d, so the Service reaches no pod until you change its selector",
+			p.serviceField(service, selectorPath).name, p.number)
+	}
+	if change.RestoresPort {
 		p.warn("the port of Service %s changes from %d to %d, because it follows spec.port: set spec.servicePort to keep it",
 			service.Name, *before, *after)
-		live = nil // the clients of the restored number are cut off now, and a refusal would leave them so
 	}
-	return p.checkPorts(service, live, restored, current)
+	p.warnOfPorts(change)
+	return nil
+}
+
+func (p *Plan) refusalFor(service *corev1.Service, loss *traffic.Loss) error {
+	if loss.Port == nil {
+		return &trafficError{
+			plan: p, field: p.serviceField(service, selectorPath), cause: "does not match the revision's pod labels",
+			remedy: "give the Service a selector that matches the pods of both releases",
+		}
+	}
+	target := portref.Of(*loss.Port).Target
+	return &trafficError{
+		plan: p, field: p.portField(service, *loss.Port), cause: "targets the container port " + printable.Text(target.String()) + ", which the revision lacks",
+		remedy: "give the port a targetPort that both releases have, or remove the port",
+	}
 }
 
 // warnOfUnmatchedSelector warns if the spec's own selector misses the restored pods. Another manager's selector is no reason to warn.
@@ -109,56 +126,26 @@ func (p *Plan) warnOfUnmatchedSelector(service *children.Child, restored *corev1
 	return nil
 }
 
-// servingPods returns the templates of the pods that a Service reaches now, except for those of a failing revision.
-func (p *Plan) servingPods(service *corev1.Service) (serving []*corev1.PodTemplateSpec) {
-	if service == nil {
-		return nil
-	}
-	for i := range p.State.ReplicaSets {
-		if rs := &p.State.ReplicaSets[i]; hasAvailablePods(rs) && !isFailing(p.State, rs) && reach.Selects(&service.Spec, &rs.Spec.Template) {
-			serving = append(serving, &rs.Spec.Template)
-		}
-	}
-	return serving
-}
-
-// servesOn reports whether the live Service, which may be nil, reaches serving pods at the number and protocol of a port.
-func (p *Plan) servesOn(live *corev1.Service, port corev1.ServicePort) bool {
-	serving := p.servingPods(live)
-	if len(serving) == 0 {
-		return false
-	}
-	for _, livePort := range live.Spec.Ports {
-		if portKey("port", livePort.Port, livePort.Protocol).Equals(*portKey("port", port.Port, port.Protocol)) {
-			return slices.ContainsFunc(serving, portref.Of(livePort).Among(serving...).IsDeclaredBy)
-		}
-	}
-	return false
-}
-
-func (p *Plan) checkPorts(service, live *corev1.Service, restored *corev1.PodTemplateSpec, current []*corev1.PodTemplateSpec) error {
-	serving := p.servingPods(service)
-	for _, port := range service.Spec.Ports {
-		reference := portref.Of(port).Among(slices.Concat(current, serving)...)
-		declares := reference.IsDeclaredBy
-		place := p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", portKey("port", port.Port, port.Protocol)))
+// warnOfPorts warns of each port whose target the restored pods do not declare.
+func (p *Plan) warnOfPorts(change traffic.Change) {
+	for _, port := range change.Next.Spec.Ports {
+		reference := portref.Of(port).Among(slices.Concat(change.Pending, change.Serving)...)
 		target := printable.Text(reference.Target.String())
 		switch {
-		case declares(restored):
+		case reference.IsDeclaredBy(change.Pods):
 			// The port reaches the restored pods.
-		case slices.ContainsFunc(serving, declares), p.servesOn(live, port):
-			return &trafficError{
-				plan: p, field: place, cause: "targets the container port " + target + ", which the revision lacks",
-				remedy: "give the port a targetPort that both releases have, or remove the port",
-			}
-		case !reference.IsNumber(), slices.ContainsFunc(current, declares):
-			p.warn("%s targets the container port %s, which revision %d lacks: change its targetPort or remove the port", place.name, target, p.number)
+		case !reference.IsNumber(), slices.ContainsFunc(change.Pending, reference.IsDeclaredBy):
+			p.warn("%s targets the container port %s, which revision %d lacks: change its targetPort or remove the port",
+				p.portField(change.Next, port).name, target, p.number)
 		default: // containers need not declare their ports
 			p.warn("port %d of Service %s targets port %s, which no container declares: check that revision %d listens on it",
-				port.Port, service.Name, target, p.number)
+				port.Port, change.Next.Name, target, p.number)
 		}
 	}
-	return nil
+}
+
+func (p *Plan) portField(service *corev1.Service, port corev1.ServicePort) serviceField {
+	return p.serviceField(service, fieldpath.MakePathOrDie("spec", "ports", portKey("port", port.Port, port.Protocol)))
 }
 
 func portKey(name string, number int32, protocol corev1.Protocol) *value.FieldList {
@@ -182,6 +169,9 @@ func (p *Plan) serviceField(service *corev1.Service, path fieldpath.Path) servic
 func (p *Plan) restoredPods() *corev1.PodTemplateSpec {
 	pods := revision.Template(p.ReplicaSet)
 	live := &p.State.Deployment.Spec.Template
+	if hash, exists := p.ReplicaSet.Spec.Template.Labels[appsv1.DefaultDeploymentUniqueLabelKey]; exists && len(p.Differences) == 0 {
+		metav1.SetMetaDataLabel(&pods.ObjectMeta, appsv1.DefaultDeploymentUniqueLabelKey, hash) // any difference gives a new ReplicaSet
+	}
 	for name, label := range live.Labels {
 		if !p.owned.Has(field(labelsPath, name)) {
 			metav1.SetMetaDataLabel(&pods.ObjectMeta, name, label)
