@@ -10,6 +10,7 @@ spec:
       - name: web
         image: web:0
         ports: [{name: http, containerPort: 8080}]
+        resources: {requests: {cpu: 10m}}
         envFrom: [{configMapRef: {name: settings}}]
         env:
         - {name: FROM_REPLACEMENT, value: placeholder}

@@ -8,4 +8,4 @@ labels:
 patches:
 - target: {kind: Deployment, name: web}
   patch: |
-    - {op: add, path: /spec/template/spec/containers/0/resources, value: {limits: {memory: 64Mi}}}
+    - {op: add, path: /spec/template/spec/containers/0/resources/limits, value: {memory: 64Mi}}
