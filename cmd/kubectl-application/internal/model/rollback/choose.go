@@ -25,7 +25,7 @@ import (
 //  2. If the spec is held back but equals a revision of Rank, the spec may be right already:
 //     - if a hotfix has overwritten its pod template, the rollback fails, and names the choices;
 //     - if that revision has worked and precedes the running release, a manual rollback changes nothing, and names the choices.
-//       Under a pause, a running revision that only lacks fields of the spec does not count as a release.
+//       Under a pause, a running revision that has served, and only lacks fields of the spec, does not count as a release.
 //  3. Otherwise the choice is the first revision of Rank that changes the spec. The rollback fails instead if it cannot restore
 //     that revision, or if the previous release differs from the spec only in the fields of a hotfix.
 //  4. At zero replicas, the rollback also fails if that choice skips a release that is missing from the history.
@@ -140,9 +140,16 @@ func (r *request) laterRunningRelease(ofSpec *Plan) *Plan {
 	if err != nil || len(p.Steps) == 0 {
 		return nil // without steps, it is the same release, as after kubectl rollout restart
 	}
-	if r.state.App.Spec.Paused && p.onlyRemovesFields() {
-		return nil // a removal by hand leaves no claim, and resuming would bring the fields back
+	if !r.state.App.Spec.Paused || !p.onlyRemovesFields() {
+		return p
 	}
+
+	// A removal by hand leaves no claim, so it looks like a release. Resuming would bring the fields back.
+	standing := StandingOf(r.state, running)
+	if standing == Served {
+		return nil
+	}
+	p.MayBeRemovalByHand = standing != Crashed && standing != Failing
 	return p
 }
 

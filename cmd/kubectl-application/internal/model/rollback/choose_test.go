@@ -53,6 +53,8 @@ func describeChoice(p *Plan, err error) string {
 		return "refuses a hotfix"
 	case err != nil:
 		return "refuses: " + err.Error()
+	case p.Running != nil && p.Running.MayBeRemovalByHand:
+		return fmt.Sprintf("offers the running %d and the spec's %d", p.Running.Revision(), p.Revision())
 	case p.Running != nil:
 		return fmt.Sprintf("offers the spec's %d and the running %d", p.Revision(), p.Running.Revision())
 	case len(p.Steps) == 0:
@@ -183,6 +185,18 @@ func TestRollbackChoosesARevisionOrRefuses(t *testing.T) {
 				edited:  "image: b, replicas: 4",
 			},
 			want: "restores 3",
+		},
+		{
+			name:    "under a pause, a crashed release that only removed a variable gives two choices, with the spec first",
+			history: []release{a, {spec: "image: b" + variable}, b.crashed()},
+			world:   world{spec: "image: b, paused: true" + variable, applied: "image: b"},
+			want:    "offers the spec's 2 and the running 3",
+		},
+		{
+			name:    "under a pause, a removal by hand that has not rolled out gives two choices, with staying first",
+			history: []release{a, {spec: "image: b" + variable}, b.unrecorded()},
+			world:   world{spec: "image: b, paused: true" + variable, applied: "image: b" + variable, edited: "image: b"},
+			want:    "offers the running 3 and the spec's 2",
 		},
 		{
 			name:    "without a pause, a release that only removed a variable gives two choices",

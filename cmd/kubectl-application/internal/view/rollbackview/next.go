@@ -20,6 +20,9 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 	switch cause := whyPodsStay(p, conflicts); {
 	case p.Running != nil:
 		fmt.Fprintf(v.Out, "Nothing was changed. The spec already has an earlier release, which is held back because %s.\n", cause)
+		if p.Running.MayBeRemovalByHand {
+			v.offerToStay(p.Running)
+		}
 		ofSpec, running := p.Running.DescribeReleases(v.Redact)
 		lead = fmt.Sprintf("If the Deployment's release, with %s, is the mistake, deploy the spec, with %s. To do so,", running, ofSpec)
 	case len(p.Steps) == 0:
@@ -37,10 +40,8 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 		fmt.Fprintf(v.Out, "%s %s:\n  %s\n", lead, s.purpose, s.command)
 		lead = "Then"
 	}
-	if p.Running != nil {
-		_, running := p.Running.DescribeReleases(v.Redact)
-		fmt.Fprintf(v.Out, "If the spec is the mistake, as after an apply of an outdated file, stay on revision %d, with %s:\n  %s\n",
-			p.Running.Revision(), running, p.Running.Command(v.Target))
+	if p.Running != nil && !p.Running.MayBeRemovalByHand {
+		v.offerToStay(p.Running)
 	}
 	if keep := p.KeepYieldedCommand(v.Target); keep != "" {
 		fmt.Fprintf(v.Out, "The spec still differs from the revision in fields that are yielded. Put the revision's values into the spec:\n  %s\n", keep)
@@ -49,6 +50,17 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n",
 			v.Target.Kubectl("application", "take", p.State.App.Name, "--shared"))
 	}
+}
+
+// offerToStay prints the command that puts the running revision into the spec.
+func (v Printer) offerToStay(running *rollback.Plan) {
+	example := "an apply of an outdated file"
+	if running.MayBeRemovalByHand {
+		example = "a removal of its fields from the Deployment by hand"
+	}
+	_, release := running.DescribeReleases(v.Redact)
+	fmt.Fprintf(v.Out, "If the spec is the mistake, as after %s, stay on revision %d, with %s:\n  %s\n",
+		example, running.Revision(), release, running.Command(v.Target))
 }
 
 // offerRemoval prints the command that removes the fields which only a hotfix keeps in the pods, and reports whether there are any.
