@@ -41,7 +41,7 @@ var _ = DescribeTable("A printed command targets the cluster that the flags sele
 	Entry("the uninstall command", withControllers, "uninstall"),
 )
 
-var _ = It("The wait command accepts a login that takes longer than a read may", withControllers, func(ctx SpecContext) {
+var _ = It("The wait command accepts a login that fails once, and then takes longer than a read may", withControllers, func(ctx SpecContext) {
 	releaseWorkingRevision(ctx, "{image: 'a:1'}")
 	admin := env.Config()
 	credential := fmt.Sprintf(`{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential",
@@ -49,12 +49,12 @@ var _ = It("The wait command accepts a login that takes longer than a read may",
 	config := rest.AnonymousClientConfig(admin)
 	config.ExecProvider = &api.ExecConfig{
 		APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: api.NeverExecInteractiveMode,
-		Command: "sh", Args: []string{"-c", `echo login >&2; sleep 16; cat "$0"`, writeFile(credential)},
+		Command: "sh", Args: []string{"-c", `echo login >&2; [ -e "$0.tried" ] || { touch "$0.tried"; exit 1; }; sleep 16; cat "$0"`, writeFile(credential)},
 	}
 	kubeconfig, err := env.KubeconfigOf("slow-login", config)
 	Expect(err).NotTo(HaveOccurred())
 
 	r := plugin(ctx, "wait", "web", "--kubeconfig="+kubeconfig)
 	Expect(r.code).To(BeZero(), r.stderr)
-	Expect(strings.Count(r.stderr, "login\n")).To(Equal(1))
+	Expect(strings.Count(r.stderr, "login\n")).To(Equal(2))
 })

@@ -120,7 +120,10 @@ func (f *Factory) LogIn() error {
 	if err != nil || !transport.HasCertCallback() {
 		return err
 	}
-	// The callback also runs a plugin that returns only a token.
+	// The callback also runs a plugin that returns only a token. Like the first requests of other commands, it gets a second attempt.
+	if _, err := transport.TLS.GetCertHolder.GetCert(); err == nil {
+		return nil
+	}
 	if _, err := transport.TLS.GetCertHolder.GetCert(); err != nil {
 		return fmt.Errorf("getting credentials: %w", err)
 	}
