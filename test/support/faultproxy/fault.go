@@ -5,6 +5,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"net/http/httptest"
 	"time"
 )
 
@@ -66,6 +67,18 @@ func CutAfter() Fault {
 			response.Body.Close()
 		}
 		cut()
+	}}
+}
+
+// StatusAfter forwards the request, and then responds with the code instead, so a write takes effect although it seems to fail.
+// With retryAfter, the response asks the client to send the request again.
+func StatusAfter(code int, retryAfter bool) Fault {
+	return Fault{fmt.Sprint(code, "-after"), func(e *exchange) {
+		e.proxy.pass(httptest.NewRecorder(), e.http)
+		if retryAfter {
+			e.writer.Header().Set("Retry-After", "1")
+		}
+		writeStatus(e.writer, code, e.request)
 	}}
 }
 

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"reflect"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -24,9 +22,6 @@ import (
 const maxAttempts = 10
 
 var errKeepsChanging = errors.New("it keeps changing")
-
-// ErrUnanswered means that a patch has timed out or lost its connection.
-var ErrUnanswered = errors.New("the patch got no answer, and may have been stored")
 
 // patch is the change of one object. It is valid only for the version on which it was planned.
 type patch struct {
@@ -90,10 +85,11 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 		return false, err
 	}
 	response := p.live.DeepCopy()
-	if err := w.sender.Patch(ctx, response, request, client.FieldOwner(kube.PluginManager)); err != nil {
-		if isUnanswered(err) && !w.options.IsDryRun() {
-			return false, fmt.Errorf("%w: %w", ErrUnanswered, err)
-		}
+	err = w.sender.Patch(ctx, response, request, client.FieldOwner(kube.PluginManager))
+	if err != nil && !w.options.IsDryRun() {
+		response, err = w.findOutcome(ctx, p, err)
+	}
+	if err != nil {
 		// The API server returns 422 if the test operation of a JSON patch fails.
 		mayHaveFailedTest := apierrors.IsInvalid(err) && request.Type() == types.JSONPatchType
 		return apierrors.IsConflict(err) || mayHaveFailedTest, err
@@ -111,15 +107,6 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 		w.patched = append(w.patched, p)
 	}
 	return false, nil
-}
-
-// isUnanswered reports whether a request has failed on its way, or at a gateway, so that the API server's own answer is unknown.
-func isUnanswered(err error) bool {
-	if rejection, hasStatus := errors.AsType[*apierrors.StatusError](err); hasStatus {
-		code := rejection.Status().Code
-		return code == http.StatusBadGateway || code == http.StatusGatewayTimeout
-	}
-	return !utilnet.IsConnectionRefused(err)
 }
 
 // request returns the body of the patch, with its optimistic lock.

@@ -99,7 +99,7 @@ func (o *options) run(ctx context.Context, name string) error {
 	}
 
 	// The rollback deletes the failing pods, and with them the cause.
-	progress := rolloutview.Progress{Out: o.factory.Out, Namespace: s.App.Namespace, Name: s.App.Name}
+	progress := rolloutview.Progress{Out: o.factory.Out, ErrOut: o.factory.ErrOut, Namespace: s.App.Namespace, Name: s.App.Name}
 	progress.PodFailures(rollout.FailuresBeside(s, p.ReplicaSet))
 
 	writer, claimsDropped := write.New(o.factory, c, o.WriteOptions), false
@@ -107,7 +107,12 @@ func (o *options) run(ctx context.Context, name string) error {
 		claimsDropped, err = writer.Rollback(ctx, p)
 		return err
 	}}
-	if err := writer.Run(ctx, write.Flow{Jobs: []*write.Job{job}}); err != nil {
+	err = writer.Run(ctx, write.Flow{Jobs: []*write.Job{job}})
+	if errors.Is(err, write.ErrUnanswered) {
+		progress.RollbackUnknown(p.Revision(), err)
+		return &cli.ExitError{Code: cli.ExitFailure}
+	}
+	if err != nil {
 		return err
 	}
 	switch o.DryRun {
