@@ -156,7 +156,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		warnOfRemovedFields(ctx, t, r.state)
 		warnOfRemovedPorts(ctx, t, r.state)
 		w.warnOfLeftovers(t, r.state)
-		w.succeeded(t, v)
+		w.succeeded(t, r.state, v)
 		return true
 	case v.Outcome == rollout.Pending && !timedOut:
 		t.Print(v, pods)
@@ -196,9 +196,9 @@ func warnOfRemovedPorts(ctx context.Context, t *target, s *state.State) {
 	}
 }
 
-func (w *waiter) succeeded(t *target, v rollout.Verdict) {
+func (w *waiter) succeeded(t *target, s *state.State, v rollout.Verdict) {
 	if t.Restoring > 0 {
-		t.RolledBack()
+		t.RolledBack(s.ServiceOutage())
 		w.total.RolledBack++
 		return
 	}

@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // OwnService returns the live Service if the Application controls it, and otherwise nil.
@@ -21,8 +22,13 @@ func (s *State) OwnService() *corev1.Service {
 	return s.Service
 }
 
-// ServiceOutage returns an escaped sentence if the Application's Service misses its pods, and otherwise "". It names no remedy.
+// ServiceOutage returns an escaped sentence if the Application's Service misses its pods, and otherwise "".
 func (s *State) ServiceOutage() string {
+	reported := Reachable(s.App)
+	isReported := reported != nil && slices.Contains([]string{v1alpha1.ReasonSelectorMismatch, v1alpha1.ReasonPortWithoutTarget}, reported.Reason)
+	if isReported && s.Unreadable[appobject.Service] != nil {
+		return printable.Text(reported.Message)
+	}
 	service := s.OwnService()
 	if service == nil || s.Deployment == nil {
 		return ""
@@ -30,8 +36,6 @@ func (s *State) ServiceOutage() string {
 
 	// During a rollout, the Service may stay on the old pods, whose template the operator knows.
 	isRollingOut := !podhealth.RolloutOf(s.Deployment).Replaced
-	reported := Reachable(s.App)
-	isReported := reported != nil && slices.Contains([]string{v1alpha1.ReasonSelectorMismatch, v1alpha1.ReasonPortWithoutTarget}, reported.Reason)
 	if isRollingOut && !isReported {
 		return ""
 	}

@@ -123,9 +123,12 @@ func (p *Progress) RollbackUnknown(revision int64, err error) {
 	fmt.Fprintf(p.ErrOut, "If you repeat the rollback, pass --to-revision=%d, or it can choose another revision.\n", revision)
 }
 
-// RolledBack prints that the earlier revision runs again.
-func (p *Progress) RolledBack() {
+// RolledBack prints that the earlier revision runs again. It ends with the escaped finding on a Service without pods, unless that is empty.
+func (p *Progress) RolledBack(outage string) {
 	fmt.Fprintf(p.Out, "%s was rolled back to revision %d. The next apply of your file undoes this, so correct the file first.\n", p, p.Restoring)
+	if outage != "" {
+		fmt.Fprintf(p.Out, "%s gets no traffic: %s. Apply the file of the earlier release, which restores the Service too.\n", p, outage)
+	}
 }
 
 // Next prints the command to run after a failure.
