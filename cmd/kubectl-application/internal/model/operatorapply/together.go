@@ -109,12 +109,15 @@ func (c candidate) initialState() together.Child {
 	return together.Child{Row: c.row, Child: reach.Child{ReadFailed: true}, Invalid: isInvalid}
 }
 
-// isInvalid reports whether a dry run failed for a reason that only a change of the spec removes. It is false for a
-// policy's denial, which names no field, for an address or node port that is in use, and for a rejection that the
+// isInvalid reports whether a dry run failed for a reason that only a change of the spec removes. It is false for the
+// denial by a policy or a webhook, for an address or node port that is in use, and for a rejection that the
 // operator reports as a conflict.
 func (o *Outcome) isInvalid(err error) bool {
 	var status apierrors.APIStatus
 	if o == nil || !apierrors.IsInvalid(err) || !errors.As(err, &status) || status.Status().Details == nil {
+		return false
+	}
+	if strings.HasPrefix(status.Status().Message, "admission webhook ") { // unlike a policy, a webhook can name a field
 		return false
 	}
 	causes := status.Status().Details.Causes

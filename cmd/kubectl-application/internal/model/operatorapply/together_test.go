@@ -19,6 +19,8 @@ func TestOnlyAnInvalidSpecBlocksOtherChildren(t *testing.T) {
 	}
 	denied := fixture.StatusError(422, metav1.StatusReasonInvalid, `services "web" is forbidden: ValidatingAdmissionPolicy 'p' denied request`)
 	denied.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Message: "denied request"}}}
+	byWebhook := fixture.StatusError(422, metav1.StatusReasonInvalid, `admission webhook "ports.example.com" denied the request: Service "web" is invalid`)
+	byWebhook.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: "spec.type"}}}
 	for name, tc := range map[string]struct {
 		err  error
 		want bool
@@ -26,6 +28,7 @@ func TestOnlyAnInvalidSpecBlocksOtherChildren(t *testing.T) {
 		"an invalid field":         {nodePort("provided port is not in the valid range"), true},
 		"a node port in use":       {nodePort("provided port is already allocated"), false},
 		"the denial by a policy":   {denied, false},
+		"the denial by a webhook":  {byWebhook, false},
 		"an exceeded quota":        {fixture.OverQuota(), false},
 		"a missing permission":     {fixture.DeniedByRBAC(), false},
 		"a webhook that is broken": {fixture.WebhookFailed(443), false},
