@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -49,7 +50,15 @@ func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	defer func() { err = errors.Join(err, c.Stop()) }()
 
 	t := &terminal{cluster: c, out: out}
-	if err := i.install(ctx, t); err != nil {
+	ofUser, namesakes, err := i.findUsersApplications(ctx, c)
+	if err != nil {
+		return interrupted(ctx, err)
+	}
+	if len(namesakes) > 0 {
+		return fmt.Errorf("the demo would overwrite your Applications in namespace %s (%s): omit KUBECONFIG to get a local cluster",
+			sampleNamespace, strings.Join(namesakes, ", "))
+	}
+	if err := i.install(ctx, t, ofUser); err != nil {
 		return interrupted(ctx, err)
 	}
 	// The operator's log would drown out the commands, so it is shown only after a failure.

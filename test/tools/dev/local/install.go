@@ -3,6 +3,8 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -15,6 +17,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/util/csaupgrade"
 	"k8s.io/client-go/util/retry"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -29,8 +32,8 @@ const (
 )
 
 // install applies the CRD and the roles, unless they belong to an installed operator. That one may be newer than this checkout,
-// or have more permissions.
-func (i *installation) install(ctx context.Context, t *terminal) error {
+// or have more permissions. ofUser names the user's own Applications beside the samples.
+func (i *installation) install(ctx context.Context, t *terminal, ofUser []string) error {
 	admin, err := kubernetes.NewForConfig(t.cluster.Config())
 	if err != nil {
 		return err
@@ -41,9 +44,7 @@ func (i *installation) install(ctx context.Context, t *terminal) error {
 	}
 	if len(installed.Items) > 0 {
 		t.say("The operator is installed in namespace %s, so its CRD and its roles are left as they are.", installed.Items[0].Namespace)
-		t.say("This checkout's operator serves only namespace %s.", sampleNamespace)
-		i.watched = sampleNamespace // two versions would undo each other's writes to the user's workloads
-		return checkPermissions(ctx, t.cluster)
+		return i.chooseNamespaces(ctx, t, installed.Items, ofUser)
 	}
 
 	if err := i.applyCRD(ctx, t); err != nil {
@@ -53,6 +54,24 @@ func (i *installation) install(ctx context.Context, t *terminal) error {
 		return fmt.Errorf("create namespace %s: %w", operatorNamespace, err)
 	}
 	return t.runAll(ctx, []string{"apply", "--server-side", "--kustomize", i.rbac()})
+}
+
+// chooseNamespaces decides which namespaces this checkout's operator serves beside an installed one. Two running versions would
+// undo each other's writes to the user's workloads.
+func (i *installation) chooseNamespaces(ctx context.Context, t *terminal, installed []appsv1.Deployment, ofUser []string) error {
+	isRunning := slices.ContainsFunc(installed, func(d appsv1.Deployment) bool { return ptr.Deref(d.Spec.Replicas, 1) > 0 })
+	if isRunning && len(ofUser) > 0 {
+		return fmt.Errorf("the installed operator serves your Applications in namespace %s (%s), and a second operator would compete with it: "+
+			"omit KUBECONFIG to get a local cluster, or scale the installed operator to zero", sampleNamespace, strings.Join(ofUser, ", "))
+	}
+	if !isRunning && checkPermissions(ctx, t.cluster, metav1.NamespaceAll) == nil {
+		t.say("It is scaled to zero, so this checkout's operator serves all namespaces.")
+		i.watched = ""
+		return nil
+	}
+	t.say("This checkout's operator serves only namespace %s.", sampleNamespace)
+	i.watched = sampleNamespace
+	return checkPermissions(ctx, t.cluster, sampleNamespace)
 }
 
 // applyCRD applies the CRD under the field manager of `make deploy`, so that a later installation can upgrade it.
@@ -94,8 +113,8 @@ func giveCRDToKubectl(ctx context.Context, admin apiextensions.Interface) error 
 	return err
 }
 
-// checkPermissions fails if the installed roles do not let the operator's default account serve the samples.
-func checkPermissions(ctx context.Context, c *cluster.Cluster) error {
+// checkPermissions fails if the installed roles do not let the operator's default account serve a namespace, or all for "".
+func checkPermissions(ctx context.Context, c *cluster.Cluster, namespace string) error {
 	account, err := kubernetes.NewForConfig(c.ConfigFor(operatorAccount, operatorGroups...))
 	if err != nil {
 		return err
@@ -105,7 +124,7 @@ func checkPermissions(ctx context.Context, c *cluster.Cluster) error {
 		{Verb: "patch", Group: appsv1.GroupName, Resource: "deployments"},
 		{Verb: "patch", Resource: "services"},
 	} {
-		needed.Namespace = sampleNamespace
+		needed.Namespace = namespace
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &needed}}
 		review, err := account.AuthorizationV1().SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
 		if err != nil {
@@ -114,7 +133,7 @@ func checkPermissions(ctx context.Context, c *cluster.Cluster) error {
 		if !review.Status.Allowed {
 			return fmt.Errorf("the tour runs as %s, which may not %s %s in namespace %s: "+
 				"omit KUBECONFIG to get a local cluster, or apply the samples for the installed operator yourself",
-				operatorAccount, needed.Verb, needed.Resource, sampleNamespace)
+				operatorAccount, needed.Verb, needed.Resource, namespace)
 		}
 	}
 	return nil

@@ -63,6 +63,19 @@ func TestTourOnTheUsersCluster(t *testing.T) {
 		g.Expect(strings.Count(out.String(), "its CRD and its roles are left as they are")).To(Equal(2))
 	})
 
+	t.Run("leaves the user's Applications alone, and starts only beside an operator that is scaled to zero", func(t *testing.T) {
+		g := NewWithT(t)
+		kubectl(g, "patch", "appl/web", "--namespace=shop", "--type=merge", "--patch=spec: {image: 'shop:7'}")
+		g.Expect(run(t.Context(), t.Output(), newState(t), i)).To(MatchError(ContainSubstring("a second operator would compete")))
+
+		kubectl(g, "scale", "deployment/application-operator", "--namespace="+operatorNamespace, "--replicas=0")
+		out := &output{}
+		g.Expect(demo(t.Context(), out, i)).To(MatchError(ContainSubstring("would overwrite your Applications in namespace shop (web)")))
+		g.Expect(run(t.Context(), out, newState(t), i)).To(startsOperator)
+		g.Expect(out.String()).To(And(ContainSubstring("The samples are not applied"), Not(ContainSubstring("--watch-namespaces"))))
+		g.Expect(kubectl(g, "get", "appl/web", "--namespace=shop", "--output=jsonpath={.spec.image}")).To(Equal("shop:7"))
+	})
+
 	t.Run("stops if the installed roles do not cover its account", func(t *testing.T) {
 		g := NewWithT(t)
 		kubectl(g, "delete", "clusterrolebinding/application-operator")

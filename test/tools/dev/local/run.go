@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -46,17 +47,17 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 	defer func() { err = errors.Join(err, closeCluster()) }()
 
 	t := &terminal{cluster: c, out: out}
-	if err := i.install(ctx, t); err != nil {
+	ofUser, namesakes, err := i.findUsersApplications(ctx, c)
+	if err != nil {
 		return interrupted(ctx, err)
 	}
-	if err := i.applySamples(ctx, t); err != nil {
+	if err := i.install(ctx, t, ofUser); err != nil {
 		return interrupted(ctx, err)
 	}
-	if err := i.applyStorefront(ctx, t); err != nil {
+	if len(namesakes) > 0 { // the tour's commands would change them too
+		t.say("The samples are not applied, because your own Applications in namespace %s have their names: %s.", sampleNamespace, strings.Join(namesakes, ", "))
+	} else if err := prepareTour(ctx, t, s, i); err != nil {
 		return interrupted(ctx, err)
-	}
-	if err := printNextSteps(out, s, c); err != nil {
-		return err
 	}
 
 	operator, err := i.start(c, &shortLog{out: out})
@@ -73,6 +74,17 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 		}
 		return errors.New("the operator exited unexpectedly")
 	}
+}
+
+// prepareTour applies the samples, and prints the commands to try on them.
+func prepareTour(ctx context.Context, t *terminal, s *state, i *installation) error {
+	if err := i.applySamples(ctx, t); err != nil {
+		return err
+	}
+	if err := i.applyStorefront(ctx, t); err != nil {
+		return err
+	}
+	return printNextSteps(t.out, s, t.cluster)
 }
 
 // interrupted returns the cause of ctx's cancellation if ctx is canceled, because err is then only a consequence.
