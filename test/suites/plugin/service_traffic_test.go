@@ -7,6 +7,10 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	rbacv1 "k8s.io/api/rbac/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/podlives"
 )
 
 // versioned returns a spec whose Service selects the pod label version.
@@ -52,6 +56,7 @@ var _ = Describe("After a release that has changed the Service, a rollback", wit
 	},
 		Entry("for a stalled selector", versioned("a:1", "v1", "v1"), versioned(unpullableImage, "v2", "v2"), int32(8080)),
 		Entry("for a stalled targetPort", targeted("a:1", 8080), targeted(unpullableImage, 9090), int32(8080)),
+		Entry("for a stalled selector that matches neither release", versioned("a:1", "v1", "v1"), versioned(unpullableImage, "v2", "typo"), int32(8080)),
 		Entry("for a selector that has rolled out", versioned("a:1", "v1", "v1"), versioned("a:2", "v2", "v2"), int32(8080)),
 	)
 
@@ -74,6 +79,30 @@ var _ = Describe("After a release that has changed the Service, a rollback", wit
 
 		givenHandled(ctx, withField("paused: true", versioned("a:2", "v2", "v2")))
 		Expect(plugin(ctx, "rollback", "web", "--yes").stderr).To(ContainSubstring("the Service would lose its pods"))
+	})
+
+	It("refuses without the permission to get the Service only if the release has changed the Service", func(ctx SpecContext) {
+		allow(ctx, "no-services",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName, "apps"}, Resources: []string{"*"}, Verbs: []string{"get", "list"}})
+		preview := func() result { return plugin(ctx, "rollback", "web", "--dry-run=client", "--as=no-services") }
+		releaseWorkingRevision(ctx, versioned("a:1", "v1", "v1"))
+		releaseRevision(ctx, versioned(unpullableImage, "v1", "v1"))
+		Eventually(ctx, func() int { return preview().code }).Should(BeZero())
+
+		releaseRevision(ctx, versioned(unpullableImage, "v2", "v2"))
+		Expect(preview().stderr).To(ContainSubstring("the Service would lose its pods"))
+	})
+
+	It("by the job ends with the finding if the Service has followed pods that crash", func(ctx SpecContext) {
+		pods := startPodDriver(ctx)
+		releaseWorkingRevision(ctx, versioned("a:1", "v1", "v1"))
+		releaseWorkingRevision(ctx, versioned(podlives.JustReady.Image("2"), "v2", "v2"))
+		pods.Switch(podlives.Crash)
+
+		job := plugin(ctx, "wait", "web", "--rollback-on-failure", "--stable-for=10s")
+		Expect(job.stdout).To(ContainSubstring("was rolled back to revision 1"))
+		Expect(lastLine(job.stdout)).To(ContainSubstring("gets no traffic: Service web selects none of this Application's pods"))
+		Expect(readyEndpoints(ctx)).To(BeEmpty())
 	})
 
 	It("ignores a live Service that the Application has not adopted", func(ctx SpecContext) {
