@@ -22,7 +22,7 @@ const (
 // conflictMessage describes the conflicts that block some children: the facts of each child, the warnings, and the remedy.
 // The warnings precede the remedy, so that no truncated Event advises an edit without them.
 // The cause of unavailable pods and the plugin's command follow later, in withPodFailure and render.
-func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, blocked []*outcome.Result) string {
+func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, blocked []*outcome.Result, isServiceOnOldPods bool) string {
 	facts := conflictFacts(app, sources, blocked, maxNamedConflicts)
 	if len(facts) > maxFacts {
 		facts = conflictFacts(app, sources, blocked, 1)
@@ -34,7 +34,7 @@ func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, blocke
 	for i, child := range blocked {
 		switch {
 		case i == firstHotfix:
-			remedies = append(remedies, hotfixAdvice(hotfixOf(app, sources, blocked)))
+			remedies = append(remedies, hotfixAdvice(hotfixOf(app, sources, blocked, isServiceOnOldPods)))
 		case !hasOnlyHotfixes(child):
 			fields := ownership.GroupByField(child.Conflicts)
 			remedies = append(remedies, mixedReleaseWarning(app, child), advice(app, sources, child, fields))
@@ -46,6 +46,12 @@ func conflictMessage(app *v1alpha1.Application, sources *desired.Sources, blocke
 // isBlocked reports whether conflicts with known managers keep a child from being updated.
 func isBlocked(result *outcome.Result) bool {
 	return result.Outcome == outcome.Conflict && !ownershipLost(result)
+}
+
+// isServiceOnOldPods reports whether a result is that of a Service which keeps an earlier selector or target for the running pods.
+func isServiceOnOldPods(result *outcome.Result) bool {
+	isWaiting := result.Outcome == outcome.Waiting && result.Live != nil
+	return result.Kind == desired.ServiceKind.Kind && (result.Bridged || isWaiting)
 }
 
 // conflictFacts returns a sentence for each child, which names at most limit fields. The message is also an Event on the child,

@@ -37,6 +37,8 @@ type hotfix struct {
 	stoppedImage string
 	// changesPods is set if a pod field conflicts, and holdsBackPodFields if that keeps other pod fields from being deployed.
 	changesPods, holdsBackPodFields bool
+	// holdsBackService is set if such a conflict keeps the Service on the live pods. Copying their values would then not restore the Service.
+	holdsBackService bool
 	// conflictsBeyondCount and conflictsBeyondPods are set if any blocked child has a conflict on another field.
 	conflictsBeyondCount, conflictsBeyondPods bool
 
@@ -47,7 +49,7 @@ type hotfix struct {
 }
 
 // hotfixOf collects the facts from the blocked children.
-func hotfixOf(app *v1alpha1.Application, sources *desired.Sources, blocked []*outcome.Result) *hotfix {
+func hotfixOf(app *v1alpha1.Application, sources *desired.Sources, blocked []*outcome.Result, isServiceOnOldPods bool) *hotfix {
 	h := &hotfix{
 		application:     app.Name,
 		isSyncedFromGit: isSyncedFromGit(app),
@@ -72,6 +74,7 @@ func hotfixOf(app *v1alpha1.Application, sources *desired.Sources, blocked []*ou
 			h.addStep(app, sources, child, conflict)
 		}
 	}
+	h.holdsBackService = h.changesPods && isServiceOnOldPods
 	h.kinds = strings.Join(kinds, " or the ")
 	return h
 }

@@ -9,7 +9,11 @@ const setAbsorb = "set spec.hotfixPolicy to Absorb"
 // hotfixAdvice says how to keep and how to discard a hotfix with kubectl alone. Copying a live value is only ever a choice,
 // because the spec may have either the bad release or its correction.
 func hotfixAdvice(h *hotfix) string {
-	heldBack := fmt.Sprintf("Application %s has further pod settings that are not deployed yet, and ending the conflict deploys them", h.application)
+	pending := "further pod settings"
+	if h.holdsBackService && !h.holdsBackPodFields {
+		pending = "settings of the Service"
+	}
+	heldBack := fmt.Sprintf("Application %s has %s that are not deployed yet, and ending the conflict deploys them", h.application, pending)
 	otherConflicts := fmt.Sprintf("Application %s becomes Ready only after its other conflicts have ended too: "+
 		"for each, give the Application and the live object the same value", h.application)
 	const absorbAfterEither = "After either step, set the Application's spec.hotfixPolicy to Absorb, or the next change of that field conflicts again"
@@ -33,7 +37,7 @@ func hotfixAdvice(h *hotfix) string {
 			sentences(h.steps...),
 		)
 
-	case h.holdsBackPodFields && !h.isAdoption: // rollback cannot run during an adoption
+	case (h.holdsBackPodFields || h.holdsBackService) && !h.isAdoption: // rollback cannot run during an adoption
 		// If the policy is enough, the live value is that of an earlier spec. Copying it would mix two releases.
 		return sentences(
 			heldBack,

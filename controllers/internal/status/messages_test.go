@@ -115,7 +115,7 @@ func TestMessageAdvisesAbsorbOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 		c.other.Field = desired.ImagePath(app).String()
 		child := resultWithConflicts(t, app, "Deployment", replicasConflict, c.other)
 		child.Live = fixture.Deployment()
-		if got := conflictMessage(app, desired.SourcesOf(app), []*outcome.Result{child}); strings.Count(got, "Absorb") != c.want {
+		if got := conflictMessage(app, desired.SourcesOf(app), []*outcome.Result{child}, false); strings.Count(got, "Absorb") != c.want {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

@@ -229,7 +229,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	for _, result := range results {
 		s := stateOf(app, sources, result)
 		if len(blocked) > 0 && result == blocked[0] { // one message covers all blocked children
-			s.message = conflictMessage(app, sources, blocked)
+			s.message = conflictMessage(app, sources, blocked, slices.ContainsFunc(results, isServiceOnOldPods))
 			synced.command = resolveCommand(app)
 		}
 		if !slices.Contains(messages, s.message) { // an invalid spec has the same message for all children
