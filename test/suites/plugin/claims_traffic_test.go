@@ -8,7 +8,10 @@ import (
 )
 
 var _ = Describe("After kubectl rollout undo of a stalled release,", withControllers, func() {
-	const warning = "Warning: Service web would lose its pods"
+	const (
+		warning          = "Warning: Service web would lose its pods"
+		previousManifest = "If that release is bad, apply the whole previous manifest"
+	)
 
 	// givenUndone leaves the old pods serving, and the bad release in a blocked spec.
 	givenUndone := func(ctx context.Context, good, bad string) {
@@ -23,6 +26,7 @@ var _ = Describe("After kubectl rollout undo of a stalled release,", withControl
 
 	It("keep warns of a held-back selector, which then stops the traffic", func(ctx SpecContext) {
 		givenUndone(ctx, versioned("a:1", "v1", "v1"), versioned(unpullableImage, "v2", "v2"))
+		Expect(syncedMessage(ctx)).To(And(ContainSubstring(previousManifest), Not(ContainSubstring("copy"))))
 		r := plugin(ctx, "keep", "web", "--all", "--yes")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stderr).To(ContainSubstring(warning + ", because its selector"))
@@ -34,7 +38,9 @@ var _ = Describe("After kubectl rollout undo of a stalled release,", withControl
 		givenUndone(ctx, good, targeted(unpullableImage, 9090))
 		r := pluginWithInput(ctx, "K\n", "resolve", "web")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(And(ContainSubstring(warning+", because its port 80"), ContainSubstring("Apply the file of the earlier release")))
+		Expect(r.stderr).To(And(ContainSubstring(warning+" unless they listen on port 9090"), ContainSubstring("apply the file of the earlier release")))
+		Expect(commandsIn(r.stderr)).To(BeEmpty(), "keep --all would stop the traffic")
+		Expect(syncedMessage(ctx)).To(And(ContainSubstring(previousManifest), Not(ContainSubstring("copy"))))
 		Expect(theApplication(ctx).Generation).To(BeEquivalentTo(2))
 
 		releaseWorkingRevision(ctx, good)
@@ -54,6 +60,7 @@ var _ = Describe("After kubectl rollout undo of a stalled release,", withControl
 
 	It("keep does not warn if the release has left the Service alone", func(ctx SpecContext) {
 		givenUndone(ctx, "{image: 'a:1', port: 8080, expose: ClusterIP}", "{image: '"+unpullableImage+"', port: 8080, expose: ClusterIP}")
+		Expect(syncedMessage(ctx)).To(ContainSubstring("To keep a live value, copy it"))
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").stderr).To(BeEmpty())
 		awaitRollout(ctx)
 		awaitEndpoints(ctx, 8080)

@@ -35,6 +35,8 @@ type Claims struct {
 	writer  *Writer
 	request claims.Request
 	view    ClaimsView
+	// hasWarned is set once Run has warned about the Service's traffic.
+	hasWarned bool
 }
 
 // Claims prepares a request for Run or RunMany.
@@ -50,12 +52,12 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 		return err
 	}
 	c.view.Preview(plan)
-	hasWarned := c.warnOfLostTraffic(ctx, plan)
+	c.hasWarned = c.warnOfLostTraffic(ctx, plan)
 	var result error
 	if plan.LeavesConflicts() { // the preview has listed the conflicts
 		result = cli.Found()
 	}
-	isConfirmed := c.IsInteractive && len(plan.Unblocked()) == 0 && !hasWarned
+	isConfirmed := c.IsInteractive && len(plan.Unblocked()) == 0 && !c.hasWarned
 	err = w.Run(ctx, Flow{Jobs: []*Job{c.job(name, plan)}, IsConfirmed: isConfirmed})
 	switch isCancelled := errors.Is(err, ErrCancelled); {
 	case isCancelled && plan.OnlyFollowsKeep(): // the spec already has the live values, so the keep command succeeds without moving claims
@@ -84,6 +86,9 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 	}
 	return cmp.Or(err, result)
 }
+
+// HasWarned reports whether Run has warned about the Service's traffic.
+func (c *Claims) HasWarned() bool { return c.hasWarned }
 
 // warnOfLostTraffic warns if the Service would lose its pods, or if that cannot be checked. It reports whether it has warned.
 func (c *Claims) warnOfLostTraffic(ctx context.Context, plan *claims.Plan) bool {

@@ -58,6 +58,9 @@ func (o *options) run(ctx context.Context, name string) error {
 	if !errors.Is(err, errUnanswered) && !errors.Is(err, write.ErrCancelled) {
 		return err
 	}
+	if resolve.HasWarned() { // the warning has the remedy, and one of the commands below would stop the traffic
+		return err
+	}
 	target := o.factory.Target(c.Namespace)
 	return fmt.Errorf("%w\nTo keep all live values:\n  %s\nTo replace them with the spec's values:\n  %s\nWith --yes, these commands ask no question",
 		err, target.Kubectl("application", "keep", name, "--all"), target.Kubectl("application", "take", name, "--all"))

@@ -61,13 +61,25 @@ func (p *Plan) TrafficWarning(ctx context.Context, c *kube.Client) (string, erro
 	if loss == nil {
 		return "", nil
 	}
-	cause := "its selector would not match their labels"
-	if loss.Port != nil {
-		target := portref.Of(*loss.Port).Target
-		cause = fmt.Sprintf("its port %d would target the container port %s, on which they may not listen", loss.Port.Port, printable.Text(target.String()))
+	return "Service " + s.App.ServiceName() + " would lose its pods" + explainLoss(loss, change.Pods), nil
+}
+
+// explainLoss returns the cause and the advice. Only the user knows on which numbers the pods listen, so that advice has a condition.
+func explainLoss(loss *traffic.Loss, pods *corev1.PodTemplateSpec) string {
+	const remedy = "the file of the earlier release instead, which restores the Service too"
+	if loss.Port == nil {
+		return ", because its selector would not match their labels. Apply " + remedy
 	}
-	return fmt.Sprintf("Service %s would lose its pods, because %s. Apply the file of the earlier release instead, which restores the Service too",
-		s.App.ServiceName(), cause), nil
+	reference := portref.Of(*loss.Port)
+	number := reference.Target.IntVal
+	if declared, isDeclared := reference.In(pods); isDeclared {
+		number = declared.ContainerPort
+	}
+	if number == 0 {
+		return fmt.Sprintf(", because its port %d would target the container port %s, which they lack. Apply %s",
+			loss.Port.Port, printable.Text(reference.Target.String()), remedy)
+	}
+	return fmt.Sprintf(" unless they listen on port %d, which its port %d would target. If they do not, apply %s", number, loss.Port.Port, remedy)
 }
 
 // predict decodes a child as it is after the plan and the operator's apply. It reports false if the child stays unadopted or
