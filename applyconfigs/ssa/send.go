@@ -16,8 +16,17 @@ func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent
 	response := a.newResponse(plan)
 	config := wire.NewConfiguration(withPreconditions(intent, live), response)
 	owner := client.FieldOwner(intent.Manager().Name)
+	options := applyOptions(dryRun)
 
-	err := a.clientFor(plan, intent, dryRun).Apply(ctx, config, owner, applyOptions(dryRun))
+	var err error
+	switch {
+	case a.needsPatch(plan, intent, dryRun):
+		err = a.sendAsPatch(ctx, config, owner, options)
+	case a.Subresource != "":
+		err = a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: *options})
+	default:
+		err = a.Client.Apply(ctx, config, owner, options)
+	}
 	return decodeResponse(config, response, err)
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -12,34 +11,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/wire"
 )
-
-// applyClient sends a server-side apply.
-type applyClient interface {
-	Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error
-}
-
-// clientFor returns the Applier's own client, or an adapter for a request that its Apply cannot send.
-func (a *Applier) clientFor(plan *Plan, intent *ownership.Intent, dryRun bool) applyClient {
-	if a.needsPatch(plan, intent, dryRun) {
-		return applyFunc(a.sendAsPatch)
-	}
-	if a.Subresource != "" {
-		return applyFunc(a.sendToSubresource)
-	}
-	return a.Client
-}
-
-// applyFunc is an applyClient for a *wire.Configuration.
-type applyFunc func(context.Context, *wire.Configuration, client.FieldOwner, *client.ApplyOptions) error
-
-func (f applyFunc) Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error {
-	merged := (&client.ApplyOptions{}).ApplyOptions(options)
-	return f(ctx, config.(*wire.Configuration), client.FieldOwner(merged.FieldManager), merged)
-}
-
-func (a *Applier) sendToSubresource(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
-	return a.Client.SubResource(a.Subresource).Apply(ctx, config, owner, &client.SubResourceApplyOptions{ApplyOptions: *o})
-}
 
 // needsPatch reports whether Client.Apply cannot send a request.
 func (a *Applier) needsPatch(plan *Plan, intent *ownership.Intent, dryRun bool) bool {
