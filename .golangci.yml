@@ -385,10 +385,6 @@ linters:
       # Tests act as other field managers, so they may force, use any kind of write, and wait.
       - path: (_test\.go$|^test/)
         linters: [forbidigo]
-      # The planner is tested through the deprecated functions of package plan, which must keep working.
-      - path: ^applyconfigs/internal/planner/.*_test\.go$
-        linters: [staticcheck]
-        text: SA1019
       # This example needs a cluster, so it is only compiled.
       - path: ^applyconfigs/ssa/example_test\.go$
         linters: [testableexamples]

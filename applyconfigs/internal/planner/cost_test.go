@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -37,13 +37,13 @@ func TestPlanTakesLinearMemory(t *testing.T) {
 		}
 		for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
 			t.Run(c.name+", "+string(policy), func(t *testing.T) {
-				fixture.ExpectLinear(t, 100, func(size int) func() *plan.Plan {
+				fixture.ExpectLinear(t, 100, func(size int) func() *planner.Plan {
 					s := newServer(t)
 					s.update("kubectl-create", containers(size, c.before))
 					s.apply(v1alpha1.FieldManager, containers(size, c.before))
 					desired, live := intent(t, containers(size, c.after)), s.live()
-					return func() *plan.Plan {
-						planned, err := plan.For(types, desired, live, policy)
+					return func() *planner.Plan {
+						planned, err := planner.New(desired, live, operatorOptions(policy))
 						if err != nil {
 							t.Error(err)
 						}
@@ -66,7 +66,7 @@ func TestDiagnosisTakesLinearMemory(t *testing.T) {
 		{"mounts without a volume", `volumeMounts: @{mountPath: "/#", name: "v#"}`, `env: @{name: "V#", value: v}`, "volumeMounts[#].name", metav1.CauseTypeFieldValueNotFound},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			fixture.ExpectLinear(t, 200, func(size int) func() plan.Met {
+			fixture.ExpectLinear(t, 200, func(size int) func() []planner.Exclusion {
 				container := func(fields string) string {
 					key, item, _ := strings.Cut(fields, "@")
 					return containers(1, "{name: app, image: i, "+key+list(size, item)+"}")
@@ -78,8 +78,8 @@ func TestDiagnosisTakesLinearMemory(t *testing.T) {
 					causes = append(causes, metav1.StatusCause{Type: c.cause, Field: inApp + strings.ReplaceAll(c.field, "#", fmt.Sprint(n)), Message: "no"})
 				}
 				desired, live := intent(t, container(c.desired)), s.live()
-				return func() plan.Met {
-					met, _, err := plan.ExplainRefusal(desired, live, causes, nil)
+				return func() []planner.Exclusion {
+					met, _, err := planner.Diagnose(desired, live, causes, nil)
 					if err != nil || len(met) == 0 {
 						t.Errorf("%d found, %v", len(met), err)
 					}
@@ -95,9 +95,9 @@ func TestDiagnosisIsLinearInThePathLength(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
 	desired, live := intent(t, podSpec("nginx:2", "", "")), s.live()
-	fixture.ExpectLinear(t, 1000, func(size int) func() plan.Met {
-		return func() plan.Met {
-			found, _, err := plan.ExplainRefusal(desired, live, []metav1.StatusCause{{Field: strings.Repeat(".", size)}}, nil)
+	fixture.ExpectLinear(t, 1000, func(size int) func() []planner.Exclusion {
+		return func() []planner.Exclusion {
+			found, _, err := planner.Diagnose(desired, live, []metav1.StatusCause{{Field: strings.Repeat(".", size)}}, nil)
 			if err != nil {
 				t.Error(err)
 			}

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 )
 
 // exclusionTest is a case in which the operator applies ours, another manager changes that to theirs, and the operator
@@ -111,7 +111,7 @@ func podSpec(image, container, volume string) string {
 
 // formatExclusions formats the conflicts of a plan as "FIELD against EXCLUDED FIELD", relative to the container or the
 // pod spec.
-func formatExclusions(planned *plan.Plan) string {
+func formatExclusions(planned *planner.Plan) string {
 	var list []string
 	for _, c := range planned.Conflicts {
 		list = append(list, fmt.Sprintf("%s against %s", c.Field, c.Against))
@@ -127,9 +127,9 @@ func TestIncompatibleFieldsOfOtherManagersAreConflicts(t *testing.T) {
 			s := newServer(t)
 			s.apply(v1alpha1.FieldManager, c.before())
 			s.update("ops", c.change())
-			planned := func(image string, policy v1alpha1.ConflictPolicy) *plan.Plan {
+			planned := func(image string, policy v1alpha1.ConflictPolicy) *planner.Plan {
 				t.Helper()
-				planned, err := plan.For(types, intent(t, c.desiredSpec(image)), s.live(), policy)
+				planned, err := planner.New(intent(t, c.desiredSpec(image)), s.live(), operatorOptions(policy))
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -205,7 +205,7 @@ func TestUnownedIncompatibleFieldsAreClaimedForRemoval(t *testing.T) {
 			s.update("ops", c.change())
 			live := s.live()
 			live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "ops" })
-			planned, err := plan.For(types, intent(t, c.desiredSpec("nginx:2")), live, v1alpha1.ConflictAbort)
+			planned, err := planner.New(intent(t, c.desiredSpec("nginx:2")), live, operatorOptions(v1alpha1.ConflictAbort))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -222,7 +222,7 @@ func TestUnownedProbeWithoutHandlerIsClaimed(t *testing.T) {
 	s.apply(v1alpha1.FieldManager, podSpec("nginx:1", "", ""))
 	live := s.live()
 	live.Spec.Template.Spec.Containers[0].LivenessProbe = &corev1.Probe{PeriodSeconds: 33}
-	planned, err := plan.For(types, intent(t, podSpec("nginx:2", "workingDir: /", "")), live, v1alpha1.ConflictAbort)
+	planned, err := planner.New(intent(t, podSpec("nginx:2", "workingDir: /", "")), live, operatorOptions(v1alpha1.ConflictAbort))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -245,7 +245,7 @@ func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 		s, pods := newServer(t), podSpec("nginx:1", "", "")
 		s.apply(v1alpha1.FieldManager, pods)
 		s.apply("ops", "{strategy: {"+c.theirs+"}}")
-		planned, err := plan.For(types, intent(t, "{strategy: {"+c.ours+"}, "+pods[1:]), s.live(), v1alpha1.ConflictAbort)
+		planned, err := planner.New(intent(t, "{strategy: {"+c.ours+"}, "+pods[1:]), s.live(), operatorOptions(v1alpha1.ConflictAbort))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -259,7 +259,7 @@ func TestConflictAndIncompatibleFieldAreReportedTogether(t *testing.T) {
 	s, ours := newServer(t), "{replicas: 3, "+podSpec("nginx:1", "livenessProbe: "+someProbe, "")[1:]
 	s.apply(v1alpha1.FieldManager, ours)
 	s.update("ops", "{replicas: 4, "+podSpec("nginx:1", "livenessProbe: {tcpSocket: {port: 80}}", "")[1:])
-	planned, err := plan.For(types, intent(t, ours), s.live(), v1alpha1.ConflictAbort)
+	planned, err := planner.New(intent(t, ours), s.live(), operatorOptions(v1alpha1.ConflictAbort))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/managedfields/managedfieldstest"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
 // A second IP family that the API server has added is no conflict, for typed objects (the operator) and for unstructured
@@ -38,7 +38,7 @@ func TestSecondIPFamilyIsNoConflict(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			planned, err := plan.For(types, intent, live, v1alpha1.ConflictAbort)
+			planned, err := planner.New(intent, live, operatorOptions(v1alpha1.ConflictAbort))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -71,7 +71,7 @@ func TestEditKeepsTheSecondIPFamily(t *testing.T) {
 		t.Fatal(err)
 	}
 	live.Spec.IPFamilies = append(live.Spec.IPFamilies, corev1.IPv6Protocol) // as the API server does
-	planned, err := plan.For(types, intent("ClientIP"), live, v1alpha1.ConflictAbort)
+	planned, err := planner.New(intent("ClientIP"), live, operatorOptions(v1alpha1.ConflictAbort))
 	if err != nil || len(planned.Steps) != 1 {
 		t.Fatalf("%+v, error %v", planned, err)
 	}

@@ -12,9 +12,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
 const (
@@ -243,39 +243,46 @@ var planTests = []planTest{
 	},
 }
 
+// The operator plans with KeepStructs, and package ssa without it.
 func TestPlanHasExpectedStepsConflictsAndOwners(t *testing.T) {
 	for _, c := range planTests {
-		t.Run(c.name, func(t *testing.T) {
-			s := newServer(t)
-			c.setUp(s)
-			planned := planned(t, c.desired, s.live(), c.policy)
-			if got := steps(planned); got != c.steps {
-				t.Errorf("steps are %q, want %q (difference: %+v)", got, c.steps, planned.Difference)
-			}
-			if planned.Blocked != c.blocked {
-				t.Errorf("blocked: %t", planned.Blocked)
-			}
-			if got := conflicts(planned); got != c.conflicts {
-				t.Errorf("conflicts are %q, want %q", got, c.conflicts)
-			}
-			applySteps(t, s, planned, c.lowest)
-			if diff := cmp.Diff(c.replicas, s.live().Spec.Replicas); diff != "" {
-				t.Errorf("replicas (-want +got):\n%s", diff)
-			}
-			for field, want := range c.owners {
-				if diff := cmp.Diff(want, s.owners(field)); diff != "" {
-					t.Errorf("owners of %s (-want +got):\n%s", field, diff)
-				}
-			}
-			expectConverged(t, s, c)
-		})
+		for _, keepStructs := range []bool{true, false} {
+			options := operatorOptions(c.policy)
+			options.KeepStructs = keepStructs
+			t.Run(fmt.Sprintf("%s, KeepStructs=%t", c.name, keepStructs), func(t *testing.T) { expectPlan(t, c, options) })
+		}
 	}
 }
 
+func expectPlan(t *testing.T, c planTest, options planner.Options) {
+	s := newServer(t)
+	c.setUp(s)
+	planned := plannedWith(t, c.desired, s.live(), options)
+	if got := steps(planned); got != c.steps {
+		t.Errorf("steps are %q, want %q (difference: %+v)", got, c.steps, planned.Difference)
+	}
+	if planned.Blocked != c.blocked {
+		t.Errorf("blocked: %t", planned.Blocked)
+	}
+	if got := conflicts(planned); got != c.conflicts {
+		t.Errorf("conflicts are %q, want %q", got, c.conflicts)
+	}
+	applySteps(t, s, planned, c.lowest)
+	if diff := cmp.Diff(c.replicas, s.live().Spec.Replicas); diff != "" {
+		t.Errorf("replicas (-want +got):\n%s", diff)
+	}
+	for field, want := range c.owners {
+		if diff := cmp.Diff(want, s.owners(field)); diff != "" {
+			t.Errorf("owners of %s (-want +got):\n%s", field, diff)
+		}
+	}
+	expectConverged(t, s, c.desired, options)
+}
+
 // expectConverged checks that a second plan for the same intent has no steps.
-func expectConverged(t *testing.T, s *server, c planTest) {
+func expectConverged(t *testing.T, s *server, desired string, options planner.Options) {
 	t.Helper()
-	again := planned(t, c.desired, s.live(), c.policy)
+	again := plannedWith(t, desired, s.live(), options)
 	if len(again.Steps) > 0 {
 		t.Errorf("the second plan has the steps %q (difference: %+v)", steps(again), again.Difference)
 	}
@@ -303,7 +310,7 @@ func TestPlanResumesAfterACrash(t *testing.T) {
 					t.Errorf("owners of %s (-want +got):\n%s", field, diff)
 				}
 			}
-			expectConverged(t, s, c)
+			expectConverged(t, s, c.desired, operatorOptions(c.policy))
 		})
 	}
 }
@@ -356,7 +363,7 @@ func TestPlanFindsStepsAndConflictsWhenOnlyValuesChange(t *testing.T) {
 }
 
 func TestPlanCreatesAMissingObject(t *testing.T) {
-	planned, err := plan.For(types, intent(t, "{replicas: 3, "+selector+"}"), nil, "")
+	planned, err := planner.New(intent(t, "{replicas: 3, "+selector+"}"), nil, operatorOptions(v1alpha1.ConflictAbort))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -379,7 +386,7 @@ func TestRecreatedDeploymentGetsPreviousReplicaCount(t *testing.T) {
 		{"{replicas: 3, " + selector + "}", 20, 3, "operator", []string{v1alpha1.FieldManager}},
 	} {
 		s := newServer(t)
-		planned, err := plan.For(types, intent(t, c.desired), nil, "")
+		planned, err := planner.New(intent(t, c.desired), nil, operatorOptions(v1alpha1.ConflictAbort))
 		if err == nil {
 			err = planned.KeepReplicas(types, c.before)
 		}
@@ -396,12 +403,12 @@ func TestRecreatedDeploymentGetsPreviousReplicaCount(t *testing.T) {
 		if diff := cmp.Diff(c.owners, s.owners(path)); diff != "" {
 			t.Errorf("%s after %d: owners (-want +got):\n%s", c.desired, c.before, diff)
 		}
-		expectConverged(t, s, planTest{desired: c.desired})
+		expectConverged(t, s, c.desired, operatorOptions(v1alpha1.ConflictAbort))
 	}
 }
 
 // applySteps applies the steps without force, and checks after each that the replica count is not below lowest.
-func applySteps(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
+func applySteps(t *testing.T, s *server, planned *planner.Plan, lowest int32) {
 	t.Helper()
 	for n, step := range planned.Steps {
 		if err := s.manager.Apply(step.Object(), step.Manager().Name, false); err != nil {
@@ -413,22 +420,27 @@ func applySteps(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
 	}
 }
 
-// planned returns the plan from live to the desired spec, and checks that its steps are pinned if the object exists.
-func planned(t *testing.T, desired string, live ownership.Object, policy v1alpha1.ConflictPolicy) *plan.Plan {
+// operatorOptions returns the options with which the operator plans under a policy.
+func operatorOptions(policy v1alpha1.ConflictPolicy) planner.Options {
+	return planner.Options{Types: types, Yield: policy == v1alpha1.ConflictYield, KeepStructs: true}
+}
+
+// planned returns the operator's plan from live to the desired spec.
+func planned(t *testing.T, desired string, live ownership.Object, policy v1alpha1.ConflictPolicy) *planner.Plan {
 	t.Helper()
-	planned, err := plan.For(types, intent(t, desired), live, policy)
+	return plannedWith(t, desired, live, operatorOptions(policy))
+}
+
+func plannedWith(t *testing.T, desired string, live ownership.Object, options planner.Options) *planner.Plan {
+	t.Helper()
+	planned, err := planner.New(intent(t, desired), live, options)
 	if err != nil {
 		t.Fatal(err)
-	}
-	for n, step := range planned.Steps {
-		if want := live != nil; step.Pinned != want {
-			t.Errorf("step %d of %q: pinned is %t, want %t", n+1, steps(planned), step.Pinned, want)
-		}
 	}
 	return planned
 }
 
-func steps(planned *plan.Plan) string {
+func steps(planned *planner.Plan) string {
 	var names []string
 	for _, step := range planned.Steps {
 		switch step.Manager() {
@@ -443,7 +455,7 @@ func steps(planned *plan.Plan) string {
 	return strings.Join(names, " ")
 }
 
-func conflicts(planned *plan.Plan) string {
+func conflicts(planned *planner.Plan) string {
 	var list []string
 	for _, c := range planned.Conflicts {
 		list = append(list, fmt.Sprintf("%s=%s", c.Field, c.Manager))

@@ -15,7 +15,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
@@ -105,13 +106,13 @@ func (s *realServer) replace(manager, spec string) {
 }
 
 // plan returns the plan from the live Deployment to the desired spec.
-func (s *realServer) plan(desired string, policy v1alpha1.ConflictPolicy) *plan.Plan {
+func (s *realServer) plan(desired string, policy v1alpha1.ConflictPolicy) *planner.Plan {
 	s.t.Helper()
 	return planned(s.t, desired, s.live(), policy)
 }
 
 // send applies steps, unforced.
-func (s *realServer) send(steps ...plan.Step) {
+func (s *realServer) send(steps ...*ownership.Intent) {
 	s.t.Helper()
 	for n, step := range steps {
 		if _, err := s.objects.Apply(s.t.Context(), "web", step.Object(), metav1.ApplyOptions{FieldManager: step.Manager().Name}); err != nil {

@@ -10,10 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/test/support/corpus"
 	"mycompany.io/application-operator/test/support/fixture"
 )
@@ -29,8 +27,8 @@ func TestSharedContainerBlocksItsMoveToInitContainers(t *testing.T) {
 	duplicate := []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueDuplicate, Field: "spec.template.spec.initContainers[0].name", Message: `Duplicate value: "proxy"`,
 	}}
-	diagnose := func(s *server) (plan.Met, bool) {
-		found, complete, err := plan.ExplainRefusal(moved, s.live(), duplicate, nil)
+	diagnose := func(s *server) ([]planner.Exclusion, bool) {
+		found, complete, err := planner.Diagnose(moved, s.live(), duplicate, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -41,12 +39,12 @@ func TestSharedContainerBlocksItsMoveToInitContainers(t *testing.T) {
 	s.update("kubectl-client-side-apply", pod("volumes: [{name: proxy, emptyDir: {}}], containers: ["+app+", "+proxy+"}]"))
 	s.apply("application-operator", pod("containers: ["+app+", "+proxy+"}]"))
 	found, complete := diagnose(s)
-	if got := found.Conflicts(); !complete || len(got) != 1 || got[0].Manager != "kubectl-client-side-apply" ||
+	if got := planner.Conflicts(found); !complete || len(got) != 1 || got[0].Manager != "kubectl-client-side-apply" ||
 		got[0].Field != `.spec.template.spec.containers[name="proxy"]` || got[0].Against != `.spec.template.spec.initContainers[name="proxy"]` {
 		t.Fatalf("complete: %t, %+v", complete, got)
 	}
 
-	yielding, err := plan.After(types, moved, s.live(), v1alpha1.ConflictYield, found)
+	yielding, err := planner.New(moved, s.live(), planner.Options{Types: types, Yield: true, KeepStructs: true, Known: found})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,8 +62,8 @@ func TestSharedContainerBlocksItsMoveToInitContainers(t *testing.T) {
 	s.apply("other", pod("containers: ["+proxy+"}]"))
 	live := s.live()
 	live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "other" })
-	found, complete, err = plan.ExplainRefusal(moved, live, duplicate, nil)
-	if err != nil || !complete || len(found) != 1 || len(found.Conflicts()) > 0 {
+	found, complete, err = planner.Diagnose(moved, live, duplicate, nil)
+	if err != nil || !complete || len(found) != 1 || len(planner.Conflicts(found)) > 0 {
 		t.Errorf("with an unowned container: complete: %t, %+v, %v", complete, found, err)
 	}
 
@@ -235,12 +233,12 @@ func TestDiagnosisBlamesOnlyFieldsThatCausedTheRejection(t *testing.T) {
 			s := newServer(t)
 			s.apply("application-operator", podSpec("nginx:1", c.ours, ""))
 			s.apply("other", "{template: {spec: {containers: [{name: app, "+c.theirs+"}]}}}")
-			found, complete, err := plan.ExplainRefusal(intent(t, podSpec("nginx:1", c.desired, "")), s.live(), c.causes, c.yielded)
+			found, complete, err := planner.Diagnose(intent(t, podSpec("nginx:1", c.desired, "")), s.live(), c.causes, c.yielded)
 			if err != nil {
 				t.Fatal(err)
 			}
 			var got []string
-			for _, conflict := range found.Conflicts() {
+			for _, conflict := range planner.Conflicts(found) {
 				if conflict.Manager != "other" || !conflict.Refused {
 					t.Errorf("%s is blamed, Refused: %t", conflict.Manager, conflict.Refused)
 				}
@@ -264,12 +262,12 @@ func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 		s := newServer(t)
 		s.apply("application-operator", "{"+rest)
 		s.update("helm", fmt.Sprintf("{progressDeadlineSeconds: %d, %s", deadline, rest))
-		found, complete, err := plan.ExplainRefusal(desired, s.live(), []metav1.StatusCause{{
+		found, complete, err := planner.Diagnose(desired, s.live(), []metav1.StatusCause{{
 			Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.progressDeadlineSeconds",
 			Message: fmt.Sprintf("Invalid value: %d: must be greater than minReadySeconds", deadline),
 		}}, nil)
-		if err != nil || complete != blamed || len(found.Conflicts()) > 0 != blamed {
-			t.Errorf("%d: complete: %t, %v, %v", deadline, complete, found.Conflicts(), err)
+		if err != nil || complete != blamed || len(planner.Conflicts(found)) > 0 != blamed {
+			t.Errorf("%d: complete: %t, %v, %v", deadline, complete, planner.Conflicts(found), err)
 		}
 	}
 }
@@ -285,14 +283,14 @@ func TestYieldLeavesPartlySharedIncompatibleStructUnchanged(t *testing.T) {
 	s.apply("other", "{template: {spec: {containers: [{name: app, securityContext: {seccompProfile: {"+profile+"}]}}}")
 
 	desired := intent(t, podSpec("nginx:1", "securityContext: {seccompProfile: {type: RuntimeDefault}}", ""))
-	found, complete, err := plan.ExplainRefusal(desired, s.live(), []metav1.StatusCause{{
+	found, complete, err := planner.Diagnose(desired, s.live(), []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].securityContext.seccompProfile.localhostProfile",
 		Message: `Invalid value: {"type":"RuntimeDefault","localhostProfile":"a.json"}: can only be set when seccomp type is Localhost`,
 	}}, nil)
 	if err != nil || !complete {
 		t.Fatalf("complete: %t, %v", complete, err)
 	}
-	planned, err := plan.After(types, desired, s.live(), v1alpha1.ConflictYield, found)
+	planned, err := planner.New(desired, s.live(), planner.Options{Types: types, Yield: true, KeepStructs: true, Known: found})
 	if err != nil || steps(planned) != "" {
 		t.Errorf("steps are %q, %v", steps(planned), err)
 	}
@@ -350,10 +348,10 @@ func TestUnownedFieldThatCausesRejectionIsReportedButNotRemoved(t *testing.T) {
 		Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].resources.requests",
 		Message: `Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`,
 	}}
-	if found, complete, err := plan.ExplainRefusal(desired, live, causes, nil); err != nil || complete || len(found) > 0 {
+	if found, complete, err := planner.Diagnose(desired, live, causes, nil); err != nil || complete || len(found) > 0 {
 		t.Errorf("complete: %t, %v, %v", complete, found, err)
 	}
-	if got := plan.UnownedObstacles(desired, live, causes); len(got) != 1 || got[0].String() != `.spec.template.spec.containers[name="app"].resources.limits.memory` {
+	if got := planner.UnownedObstacles(desired, live, causes); len(got) != 1 || got[0].String() != `.spec.template.spec.containers[name="app"].resources.limits.memory` {
 		t.Errorf("obstacles: %v", got)
 	}
 }
@@ -366,7 +364,7 @@ func TestRejectedListKeyDoesNotRemoveUnownedItems(t *testing.T) {
 	live := s.live()
 	live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "other" })
 
-	found, complete, err := plan.ExplainRefusal(intent(t, podSpec("nginx:1", `env: [{name: "FOO=bar", value: b}]`, "")), live, []metav1.StatusCause{{
+	found, complete, err := planner.Diagnose(intent(t, podSpec("nginx:1", `env: [{name: "FOO=bar", value: b}]`, "")), live, []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].env[1].name",
 		Message: `Invalid value: "FOO=bar": a valid environment variable name must consist only of printable ASCII characters other than '='`,
 	}}, nil)
@@ -383,7 +381,7 @@ func TestUnownedGracePeriodIsNotClaimed(t *testing.T) {
 		s.apply("application-operator", podSpec("nginx:1", "", ""))
 		live := s.live()
 		live.Spec.Template.Spec.TerminationGracePeriodSeconds = &period
-		found, complete, err := plan.ExplainRefusal(desired, live, []metav1.StatusCause{{
+		found, complete, err := planner.Diagnose(desired, live, []metav1.StatusCause{{
 			Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].lifecycle.preStop.sleep",
 			Message: fmt.Sprintf("Invalid value: 45: must be non-negative and less than terminationGracePeriodSeconds (%d)", period),
 		}}, nil)

@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/managedfields/managedfieldstest"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
 // If a Service has several ports, each needs a unique name.
@@ -31,7 +31,7 @@ func TestServicePortsNeedDistinctNames(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		planned, err := plan.For(types, intent, manager.Live().(ownership.Object), v1alpha1.ConflictAbort)
+		planned, err := planner.New(intent, manager.Live().(ownership.Object), operatorOptions(v1alpha1.ConflictAbort))
 		if err != nil {
 			t.Fatal(err)
 		}

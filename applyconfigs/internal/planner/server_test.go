@@ -8,8 +8,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -40,7 +40,7 @@ func (s *realServer) expectStrategy(want string) {
 }
 
 // expectOnlyClaims sends a step and expects that it changes no value.
-func (s *realServer) expectOnlyClaims(step plan.Step) {
+func (s *realServer) expectOnlyClaims(step *ownership.Intent) {
 	s.t.Helper()
 	before := s.live()
 	s.send(step)
