@@ -5,6 +5,10 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+# The runners of a private repository have 8 GB, so these are the memory settings of ci.yaml.
+env:
+  GOGC: 200
+  GOMEMLIMIT: 5GiB
 # No job uses the cache of setup-go. It has the same key as in CI, and the quickest job would save a nearly empty one.
 jobs:
   make:

@@ -65,6 +65,8 @@ func compile(ctx context.Context, module, folder, linkerFlags string, binaries [
 	build := exec.CommandContext(ctx, "go",
 		append([]string{"build", "-v", "-buildvcs=false", "-ldflags", linkerFlags, "-o", unfinished}, packages...)...)
 	build.Dir = module
+	// A cold build writes several GiB of temporary files, and some systems keep /tmp in memory.
+	build.Env = append(os.Environ(), "GOTMPDIR="+unfinished)
 	build.Stdout = os.Stderr
 	progress := newProgress(os.Stderr, packageCount(ctx, module, packages))
 	build.Stderr = progress
