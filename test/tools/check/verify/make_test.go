@@ -66,7 +66,7 @@ func runMake(t *testing.T, args ...string) (string, error) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "make", args...)
 	cmd.Dir = root
-	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
+	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=", "PKG=")
 	output, err := cmd.CombinedOutput()
 	return string(output), err
 }

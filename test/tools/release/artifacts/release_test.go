@@ -130,9 +130,15 @@ func TestSBOMListsTheModulesOfTheBinaries(t *testing.T) {
 			t.Errorf("%s is not in %s", part, sbom)
 		}
 	}
-	modules, err := listModules(t.Context(), "../../../../cmd/application-operator")
-	if err != nil || !slices.ContainsFunc(modules, func(m module) bool { return m.path == "sigs.k8s.io/controller-runtime" && m.version != "" }) {
-		t.Errorf("%v, %v", modules, err)
+	modules, err := listModules(t.Context(), "../../../../cmd/kubectl-application")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const onlyOnWindows = "github.com/inconshreveable/mousetrap"
+	for _, path := range []string{"sigs.k8s.io/controller-runtime", onlyOnWindows} {
+		if !slices.ContainsFunc(modules, func(m module) bool { return m.path == path && m.version != "" }) {
+			t.Errorf("%s is not among %v", path, modules)
+		}
 	}
 	if slices.ContainsFunc(modules, func(m module) bool { return strings.HasPrefix(m.path, "github.com/onsi/") }) {
 		t.Error("the operator's modules include a test dependency")

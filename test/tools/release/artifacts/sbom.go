@@ -16,17 +16,21 @@ import (
 // module is a Go module that the release is built from.
 type module struct{ path, version string }
 
-// listModules returns the modules that the programs depend on, excluding the main module.
+// listModules returns the modules that the programs depend on for any platform, excluding the main module.
 func listModules(ctx context.Context, programs ...string) ([]module, error) {
 	const format = "{{with .Module}}{{if not .Main}}{{.Path}} {{.Version}}{{end}}{{end}}"
-	var stderr bytes.Buffer
-	list := exec.CommandContext(ctx, "go", append([]string{"list", "-deps", "-f", format}, programs...)...)
-	list.Env, list.Stderr = append(os.Environ(), "CGO_ENABLED=0"), &stderr
-	output, err := list.Output()
-	if err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, &stderr)
+	var lines []string
+	for _, p := range platforms {
+		var stderr bytes.Buffer
+		list := exec.CommandContext(ctx, "go", append([]string{"list", "-deps", "-f", format}, programs...)...)
+		list.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+p.os, "GOARCH="+p.arch)
+		list.Stderr = &stderr
+		output, err := list.Output()
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w\n%s", p, err, &stderr)
+		}
+		lines = append(lines, strings.Split(strings.TrimSpace(string(output)), "\n")...)
 	}
-	lines := strings.Split(strings.TrimSpace(string(output)), "\n")
 	slices.Sort(lines)
 	var modules []module
 	for _, line := range slices.Compact(lines) {
