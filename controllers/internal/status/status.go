@@ -77,11 +77,7 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 	// A failure of pods changes no status or reason, because they may recover without any action.
 	message := ready.message
 	if podFailure != "" && !ready.isTrue() {
-		phrase := podhealth.PhrasePodsUnavailable
-		if work.hasEnoughPods && reachable.isTrue() {
-			phrase = somePodsUnavailable
-		}
-		message = withPodFailure(message, phrase+podFailure, sync)
+		message = withPodFailure(message, unavailablePhrase(work, reachable)+podFailure, sync)
 		ready.message = withPodFailure(ready.message, podhealth.PhrasePodsUnavailable+podFailure, sync)
 		work.progress.message = ready.message // Stalled repeats it after the progress deadline
 	}
@@ -117,6 +113,14 @@ func Derive(app *v1alpha1.Application, throttling, podFailure string, now time.T
 	}
 	status.Message = state{message: message, command: ready.command}.render(maxMessage)
 	return status
+}
+
+// unavailablePhrase introduces the cause of failing pods. It says "some" if the others still serve.
+func unavailablePhrase(work rollout, reachable state) string {
+	if work.hasEnoughPods && reachable.isTrue() {
+		return somePodsUnavailable
+	}
+	return podhealth.PhrasePodsUnavailable
 }
 
 // addConflicts counts all conflicting fields of an object, and lists as many in the status as its bounds allow.
