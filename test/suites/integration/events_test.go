@@ -1,9 +1,8 @@
 package integration
 
 import (
-	"fmt"
-
 	"context"
+	"fmt"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"

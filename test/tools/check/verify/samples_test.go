@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -54,7 +55,8 @@ func TestSamplesUseANonRootImage(t *testing.T) {
 	ours := "apiVersion: " + v1alpha1.SchemeGroupVersion.String() + "\nkind: " + v1alpha1.Kind + "\n" // Argo CD has Applications too
 	count := 0
 	err := filepath.WalkDir(filepath.Join(root, "deploy/samples"), func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".yaml" || filepath.Base(filepath.Dir(path)) == "templates" {
+		isTemplate := slices.Contains([]string{"templates", "helm"}, filepath.Base(filepath.Dir(path)))
+		if err != nil || filepath.Ext(path) != ".yaml" || isTemplate {
 			return err
 		}
 		content, err := os.ReadFile(path)
