@@ -48,7 +48,7 @@ spec:
   livenessProbe:
     tcpSocket: {port: app}
   lifecycle:
-    preStop: {sleep: {seconds: 5}}  # keeps serving until the Service has dropped the pod
+    preStop: {sleep: {seconds: 15}}  # keeps serving until the Service has dropped the pod
   minReadySeconds: 5
   autoscaling:
     minReplicas: 2

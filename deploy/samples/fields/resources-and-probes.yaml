@@ -4,7 +4,7 @@ metadata: {name: resources-and-probes}
 spec:
   image: nginxinc/nginx-unprivileged:1.29
   securityContext: {runAsNonRoot: true}
-  lifecycle: {preStop: {sleep: {seconds: 5}}}
+  lifecycle: {preStop: {sleep: {seconds: 15}}}
   terminationGracePeriodSeconds: 60
   deployment:
     spec:

@@ -42,7 +42,7 @@ var _ = Describe("The examples in apis/README.md", func() {
 				Expect(pod.Containers).To(HaveExactElements(
 					And(HaveField("Name", "app"), HaveField("Image", HavePrefix("nginxinc/")),
 						HaveField("SecurityContext.RunAsNonRoot", HaveValue(BeTrue())),
-						HaveField("Lifecycle.PreStop.Sleep.Seconds", BeEquivalentTo(5))),
+						HaveField("Lifecycle.PreStop.Sleep.Seconds", BeEquivalentTo(15))),
 					And(HaveField("Name", "exporter"), HaveField("ReadinessProbe.HTTPGet.Path", "/metrics"),
 						HaveField("Resources.Limits", HaveLen(1)))))
 				Expect(pod.TerminationGracePeriodSeconds).To(HaveValue(BeEquivalentTo(60)))
