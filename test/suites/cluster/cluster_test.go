@@ -101,7 +101,7 @@ func createNamespace(ctx context.Context) {
 }
 
 // make runs this spec first and alone, so that a fault of the set-up gives one error, and not one for each spec or process.
-var _ = It("The operator runs a pod of the test server", Label("setup"), func(ctx SpecContext) {
+var _ = It("The operator runs a pod of the test server, which answers a request", Label("setup"), func(ctx SpecContext) {
 	deadline := time.Now().Add(90 * time.Second)
 	w := newWorkload()
 	app := &v1alpha1.Application{ObjectMeta: w.metadata(), Spec: firstRelease()}
@@ -117,4 +117,5 @@ var _ = It("The operator runs a pod of the test server", Label("setup"), func(ct
 		g.Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseRunning), "%s", app.Status.Message)
 	}).WithTimeout(time.Until(deadline)).Should(Succeed(),
 		"the test server does not start; the nodes must pull %s without a pull secret, and match PLATFORMS", *image)
+	startLoad(ctx, w)
 })

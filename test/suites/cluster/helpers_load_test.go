@@ -41,22 +41,23 @@ func startLoad(ctx context.Context, w workload) *load {
 			Containers:    []corev1.Container{containerWith("--load=http://" + net.JoinHostPort(service.Spec.ClusterIP, "80"))},
 		},
 	})
+	l.await(ctx, sample)
 	Eventually(ctx, func(g Gomega) {
 		answers := l.await(ctx, sample)
-		g.Expect(answers[len(answers)-sample:]).To(HaveEach("v1"))
+		g.Expect(summarize(without("v1", answers[len(answers)-sample:]))).To(BeEmpty())
 		l.skipped = len(answers)
-	}).Should(Succeed(), "pod %s does not reach the Service", l.pod)
+	}).WithTimeout(time.Minute).Should(Succeed(),
+		"pod %s does not reach Service %s: check that no network policy blocks requests within namespace %s", l.pod, w.name, namespace)
 	l.began = time.Now()
 	return l
 }
 
 // await returns the results of all requests, once there are at least count.
-func (l *load) await(ctx context.Context, count int) (answers []string) {
+func (l *load) await(ctx context.Context, count int) (answers []answer) {
 	GinkgoHelper()
 	Eventually(ctx, func() (int, error) {
-		log, err := clientset.CoreV1().Pods(namespace).GetLogs(l.pod, &corev1.PodLogOptions{Container: "app"}).DoRaw(ctx)
-		lines := strings.Split(string(log), "\n")
-		answers = lines[:len(lines)-1]
+		log, err := clientset.CoreV1().Pods(namespace).GetLogs(l.pod, &corev1.PodLogOptions{Container: "app", Timestamps: true}).DoRaw(ctx)
+		answers = parseAnswers(string(log))
 		return len(answers) - l.skipped, err
 	}).Should(BeNumerically(">=", count), "pod %s has sent too few requests", l.pod)
 	return answers[l.skipped:]
@@ -66,11 +67,13 @@ func (l *load) await(ctx context.Context, count int) (answers []string) {
 func (l *load) expectVersion(ctx context.Context, version string) {
 	GinkgoHelper()
 	before := len(l.await(ctx, 0))
-	Expect(l.await(ctx, before+sample)[before:]).To(HaveEach(version))
+	if others := without(version, l.await(ctx, before+sample)[before:]); len(others) > 0 {
+		Fail(fmt.Sprintf("only %s should answer, but the requests got:\n%s", version, summarize(others)))
+	}
 }
 
-// report prints the counts, and returns the causes of the failed requests. It fails the spec if too few requests were sent.
-func (l *load) report(ctx context.Context, subject string) []string {
+// report prints the counts, and returns the failed requests. It fails the spec if too few requests were sent.
+func (l *load) report(ctx context.Context, subject string) []answer {
 	GinkgoHelper()
 	expected := minRate * time.Since(l.began).Seconds()
 	sent := len(l.await(ctx, sample))
@@ -80,13 +83,24 @@ func (l *load) report(ctx context.Context, subject string) []string {
 	return failures
 }
 
-func (l *load) failures(ctx context.Context) []string {
-	return slices.DeleteFunc(l.await(ctx, 0), func(answer string) bool { return !strings.HasPrefix(answer, "failed:") })
+func (l *load) failures(ctx context.Context) []answer {
+	return slices.DeleteFunc(l.await(ctx, 0), func(a answer) bool { return !strings.HasPrefix(a.text, "failed:") })
 }
 
 // expectNoFailure checks which version answers now, and that no request has failed since the load began.
 func (l *load) expectNoFailure(ctx context.Context, version string) {
 	GinkgoHelper()
 	l.expectVersion(ctx, version)
-	Expect(l.report(ctx, "Application")).To(BeEmpty())
+	if failures := l.report(ctx, "Application"); len(failures) > 0 {
+		Fail(fmt.Sprintf("%d requests have failed:\n%s", len(failures), summarize(failures)))
+	}
+}
+
+// awaitEndOf waits until the latest request got another answer than a version, or has failed.
+func (l *load) awaitEndOf(ctx context.Context, version string) {
+	GinkgoHelper()
+	Eventually(ctx, func() string {
+		answers := l.await(ctx, 1)
+		return answers[len(answers)-1].text
+	}).ShouldNot(Equal(version), "the release has not reached the Service's clients")
 }

@@ -2,7 +2,10 @@ package cluster
 
 import (
 	"context"
+	"fmt"
 	"os/exec"
+	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -140,7 +143,11 @@ func (w workload) plugin(ctx context.Context, exitCode int, args ...string) stri
 	command := exec.CommandContext(ctx, *pluginPath, append(args, w.name, "--namespace="+namespace, "--context="+contextName)...)
 	output, err := command.CombinedOutput()
 	GinkgoWriter.Printf("$ %s\n%s", command, output)
-	Expect(command.ProcessState.ExitCode()).To(Equal(exitCode), "%s: %v", args[0], err)
+	Expect(command.ProcessState).NotTo(BeNil(), "the plugin cannot start: %v", err)
+	if got := command.ProcessState.ExitCode(); got != exitCode {
+		lines := strings.Split(strings.TrimSpace(string(output)), "\n")
+		Fail(fmt.Sprintf("kubectl application %s has exited with %d instead of %d. Its last line is:\n%s", args[0], got, exitCode, lines[len(lines)-1]))
+	}
 	return string(output)
 }
 
@@ -167,4 +174,24 @@ func (w workload) awaitRelease(ctx context.Context) {
 	GinkgoHelper()
 	w.plugin(ctx, 0, "wait")
 	w.awaitPods(ctx)
+}
+
+// expectRecipe checks the fields of the recipe that protect only against a late crash, so that no request shows their loss.
+func (w workload) expectRecipe(ctx context.Context) {
+	GinkgoHelper()
+	recipe := firstRelease()
+	d, err := clientset.AppsV1().Deployments(namespace).Get(ctx, w.name, metav1.GetOptions{})
+	Expect(err).NotTo(HaveOccurred())
+	Expect(d.Spec.MinReadySeconds).To(Equal(recipe.MinReadySeconds), "the Deployment lacks the Application's minReadySeconds")
+	Expect(d.Spec.Strategy).To(HaveField("RollingUpdate.MaxUnavailable", recipe.Strategy.RollingUpdate.MaxUnavailable),
+		"the Deployment lacks the Application's strategy")
+}
+
+// awaitSelector waits until the Service selects the pods of a version.
+func (w workload) awaitSelector(ctx context.Context, version string) {
+	GinkgoHelper()
+	Eventually(ctx, func() (map[string]string, error) {
+		service, err := clientset.CoreV1().Services(namespace).Get(ctx, w.name, metav1.GetOptions{})
+		return service.Spec.Selector, err
+	}).WithTimeout(30*time.Second).Should(HaveKeyWithValue("version", version), "the pods were replaced, but the Service has not got the new selector")
 }

@@ -13,9 +13,15 @@ const failFast = "progressDeadlineSeconds: 40, "
 // job is the command of the manual's CI job, with a shorter period.
 var job = []string{"wait", "--rollback-on-failure", "--logs", "--stable-for=5s"}
 
+// selecting returns the fields that give the pods a version label, and make the Service select it.
+func selecting(version string) string {
+	return "podLabels: {version: " + version + "}, service: {spec: {selector: {version: " + version + "}}}"
+}
+
 var _ = Describe("No request fails", func() {
 	It("in a release and its rollback", func(ctx SpecContext) {
 		web, load := givenApplication(ctx)
+		web.expectRecipe(ctx)
 		web.release(ctx, "args: [--version=v2]")
 		web.awaitRelease(ctx)
 		load.expectVersion(ctx, "v2")
@@ -48,10 +54,17 @@ var _ = Describe("No request fails", func() {
 		load.report(ctx, "plain Deployment")
 	})
 
+	It("when the Service gets a new selector", func(ctx SpecContext) {
+		web, load := givenApplication(ctx, "{"+selecting("v1")+"}")
+		web.release(ctx, "args: [--version=v2], "+selecting("v2"))
+		load.awaitEndOf(ctx, "v1")
+		web.awaitPods(ctx)
+		web.awaitSelector(ctx, "v2")
+		web.awaitRelease(ctx)
+		load.expectNoFailure(ctx, "v2")
+	})
+
 	It("when a release with a new selector stalls, because the rollback is refused", func(ctx SpecContext) {
-		selecting := func(version string) string {
-			return "podLabels: {version: " + version + "}, service: {spec: {selector: {version: " + version + "}}}"
-		}
 		web, load := givenApplication(ctx, "{"+selecting("v1")+"}")
 		web.release(ctx, failFast+"args: [--exit=3], "+selecting("v2"))
 		Expect(web.plugin(ctx, 1, job...)).To(ContainSubstring("the Service would lose its pods"))
@@ -99,7 +112,7 @@ var _ = DescribeTable("The CI job names the cause, and rolls back without a fail
 },
 	Entry("after an exit", "args: [--exit=3]", "with exit code 3.*exiting on request"),
 	Entry("after a lack of memory", "args: [--version=v2, --allocate=256]", "runs out of memory"),
-	Entry("after a wrong command", "command: [/missing]", "Check that its command exists"),
+	Entry("after a wrong command", "command: [/missing]", "(Check that its command exists|CreateContainerError)"), // the latter on CRI-O
 	Entry("after a missing Secret", "envFrom: [{secretRef: {name: keys}}]", "needs Secret keys, which does not exist"),
 	Entry("after a failing probe", "args: [--version=v2, --status=500]", "Readiness probe failed.*500"),
 )
