@@ -20,9 +20,32 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/yaml"
 )
 
 const root = "../../../.."
+
+// customLinters are the linters that have rules of this project.
+const customLinters = "depguard,forbidigo,importas,nolintlint"
+
+// The next test enables these linters itself, so it would pass even if make lint did not run them.
+func TestConfigurationEnablesTheLintersWithCustomRules(t *testing.T) {
+	content, err := os.ReadFile(filepath.Join(root, ".golangci.yml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var config struct {
+		Linters struct{ Enable, Disable []string }
+	}
+	if err := yaml.Unmarshal(content, &config); err != nil {
+		t.Fatal(err)
+	}
+	for name := range strings.SplitSeq(customLinters, ",") {
+		if !slices.Contains(config.Linters.Enable, name) || slices.Contains(config.Linters.Disable, name) {
+			t.Errorf(".golangci.yml does not enable %s", name)
+		}
+	}
+}
 
 // TestCustomLintRulesReportExactlyTheExpectedFindings runs the linter on testdata/lint, a small repository that
 // violates each custom rule. It expects exactly the findings that are marked there with comments of the form: // want
@@ -47,7 +70,7 @@ func TestCustomLintRulesReportExactlyTheExpectedFindings(t *testing.T) {
 		}
 	}
 
-	run := exec.CommandContext(t.Context(), linter, "run", "--allow-serial-runners", "--enable-only", "depguard,forbidigo,importas,nolintlint",
+	run := exec.CommandContext(t.Context(), linter, "run", "--allow-serial-runners", "--enable-only", customLinters,
 		"--output.text.print-issued-lines=false", "--output.text.colors=false", "--show-stats=false", "./...")
 	run.Dir = repository
 	var stderr bytes.Buffer
