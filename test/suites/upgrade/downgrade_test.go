@@ -3,8 +3,6 @@ package upgrade
 import (
 	"context"
 	"os"
-	"path/filepath"
-	"regexp"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -90,14 +88,12 @@ var _ = It("A downgrade to v0.1.0-alpha.13 keeps a held-back Service on its pods
 	run(`await service/blocked '.spec.ports[0].targetPort' 9090`)
 })
 
-// documentedDeletion returns the command with which the changelog's steps for a downgrade delete an Application.
+// documentedDeletion returns the command with which the steps for a downgrade delete an Application.
 func documentedDeletion() string {
 	GinkgoHelper()
-	page, err := os.ReadFile(filepath.Join(repository, "deploy", "CHANGELOG.md"))
-	Expect(err).NotTo(HaveOccurred())
-	found := regexp.MustCompile(`(?m)^ *kubectl delete .*$`).FindAllString(string(page), -1)
-	Expect(found).To(HaveLen(1))
-	return found[0]
+	blocks := documentedCommands("Going back to v0.1.0-alpha.2 or v0.1.0-alpha.1")
+	Expect(blocks).To(HaveLen(1))
+	return blocks[0]
 }
 
 // finalizeAsOlderOperator simulates release v0.1.0-alpha.2: it orphans the Deployment, which is the only child here that the
