@@ -155,7 +155,7 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in ['HTTP', 'HTTPS', '']",message="spec.startupProbe.httpGet.scheme must be HTTP or HTTPS"
 	StartupProbe *corev1.Probe `json:"startupProbe,omitempty"`
 
-	// lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
+	// lifecycle holds the hooks of the main container. A preStop sleep of 15 seconds keeps a terminating pod serving
 	// until the Service has stopped sending requests to it.
 	// +optional
 	Lifecycle *corev1.Lifecycle `json:"lifecycle,omitempty"`

@@ -43,7 +43,7 @@ type ApplicationSpecApplyConfiguration struct {
 	ReadinessProbe *corev1.ProbeApplyConfiguration `json:"readinessProbe,omitempty"`
 	// startupProbe delays the other probes until it succeeds.
 	StartupProbe *corev1.ProbeApplyConfiguration `json:"startupProbe,omitempty"`
-	// lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
+	// lifecycle holds the hooks of the main container. A preStop sleep of 15 seconds keeps a terminating pod serving
 	// until the Service has stopped sending requests to it.
 	Lifecycle *corev1.LifecycleApplyConfiguration `json:"lifecycle,omitempty"`
 	// securityContext holds the security settings of the main container. They take precedence over podSecurityContext.

@@ -3339,7 +3339,7 @@ spec:
                 type: object
               lifecycle:
                 description: |-
-                  lifecycle holds the hooks of the main container. A preStop sleep of a few seconds keeps a terminating pod serving
+                  lifecycle holds the hooks of the main container. A preStop sleep of 15 seconds keeps a terminating pod serving
                   until the Service has stopped sending requests to it.
                 nullable: true
                 properties:
