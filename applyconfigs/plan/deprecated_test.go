@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/managedfields/managedfieldstest"
 	"k8s.io/client-go/applyconfigurations"
@@ -16,8 +17,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-func TestForTranslatesThePolicyAndPinsEveryStepButACreation(t *testing.T) {
-	types := applyconfigurations.NewTypeConverter(scheme.Scheme)
+var types = applyconfigurations.NewTypeConverter(scheme.Scheme)
+
+// liveAndIntent returns a Deployment whose spec another manager has applied, and the operator's intent for it.
+func liveAndIntent(t *testing.T, liveSpec, desiredSpec string) (ownership.Object, *ownership.Intent) {
+	t.Helper()
 	deployment := func(spec string) *unstructured.Unstructured {
 		object := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte("{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "+spec+"}"), object); err != nil {
@@ -26,15 +30,18 @@ func TestForTranslatesThePolicyAndPinsEveryStepButACreation(t *testing.T) {
 		return object
 	}
 	server := managedfieldstest.NewTestFieldManager(types, appsv1.SchemeGroupVersion.WithKind("Deployment"))
-	if err := server.Apply(deployment("{minReadySeconds: 9}"), "other", false); err != nil {
+	if err := server.Apply(deployment(liveSpec), "other", false); err != nil {
 		t.Fatal(err)
 	}
-	live := server.Live().(ownership.Object)
-	intent, err := ownership.NewIntent(types, record.Operator, deployment("{minReadySeconds: 5, revisionHistoryLimit: 3}"))
+	intent, err := ownership.NewIntent(types, record.Operator, deployment(desiredSpec))
 	if err != nil {
 		t.Fatal(err)
 	}
+	return server.Live().(ownership.Object), intent
+}
 
+func TestForTranslatesThePolicyAndPinsEveryStepButACreation(t *testing.T) {
+	live, intent := liveAndIntent(t, "{minReadySeconds: 9}", "{minReadySeconds: 5, revisionHistoryLimit: 3}")
 	for _, row := range []struct {
 		name      string
 		live      ownership.Object
@@ -60,5 +67,20 @@ func TestForTranslatesThePolicyAndPinsEveryStepButACreation(t *testing.T) {
 		if !slices.Equal(pinned, row.pinned) || len(plan.Conflicts) != row.conflicts || plan.Blocked != (len(pinned) == 0) {
 			t.Errorf("%s: pinned %v, conflicts %v, blocked %t", row.name, pinned, plan.Conflicts, plan.Blocked)
 		}
+	}
+}
+
+func TestAfterIsBlockedByTheConflictThatARejectionHasRevealed(t *testing.T) {
+	live, intent := liveAndIntent(t,
+		"{template: {spec: {containers: [{name: proxy, image: a}]}}}", "{template: {spec: {initContainers: [{name: proxy, image: a}]}}}")
+	met, _, err := ExplainRefusal(intent, live, []metav1.StatusCause{{
+		Type: metav1.CauseTypeFieldValueDuplicate, Field: "spec.template.spec.initContainers[0].name", Message: `Duplicate value: "proxy"`,
+	}}, nil)
+	if err != nil || len(met.Conflicts()) != 1 {
+		t.Fatalf("conflicts %v, %v", met.Conflicts(), err)
+	}
+	plan, err := After(types, intent, live, v1alpha1.ConflictAbort, met)
+	if err != nil || !plan.Blocked {
+		t.Errorf("plan %+v, %v", plan, err)
 	}
 }

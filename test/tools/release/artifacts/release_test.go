@@ -130,7 +130,7 @@ func TestSBOMListsTheModulesOfTheBinaries(t *testing.T) {
 			t.Errorf("%s is not in %s", part, sbom)
 		}
 	}
-	modules, err := listModules(t.Context(), "../../../../cmd/kubectl-application")
+	modules, err := listModules(t.Context(), "../../../../cmd/application-operator", "../../../../cmd/kubectl-application")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestSBOMListsTheModulesOfTheBinaries(t *testing.T) {
 		}
 	}
 	if slices.ContainsFunc(modules, func(m module) bool { return strings.HasPrefix(m.path, "github.com/onsi/") }) {
-		t.Error("the operator's modules include a test dependency")
+		t.Error("the programs' modules include a test dependency")
 	}
 	if _, err := listModules(t.Context(), "./missing"); err == nil {
 		t.Error("got no error for a missing package")
