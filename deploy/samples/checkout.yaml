@@ -50,6 +50,7 @@ spec:
   lifecycle:
     preStop: {sleep: {seconds: 15}}  # keeps serving until the Service has dropped the pod
   minReadySeconds: 5
+  strategy: {rollingUpdate: {maxUnavailable: 0}}
   autoscaling:
     minReplicas: 2
     maxReplicas: 6
