@@ -189,7 +189,8 @@ absorbing:
   - scale deployment/absorbing --replicas=3
   - scale deployment/absorbing --replicas=2
 
-# kubectl still owns the default pull policy of a volume that has left the spec. The upgrade must not start that release.
+# Under v0.1.0-alpha.10, kubectl still owns the default pull policy of a volume that has left the spec, which blocks the release.
+# Later releases drop that claim. The upgrade must keep either state.
 blocked-by-default:
   notIn: [v0.1.0-alpha.1, v0.1.0-alpha.2, v0.1.0-alpha.3, v0.1.0-alpha.4, v0.1.0-alpha.5, v0.1.0-alpha.6, v0.1.0-alpha.7, v0.1.0-alpha.8, v0.1.0-alpha.9]
   spec: {image: registry.example/web:1, hotfixPolicy: Absorb}
@@ -199,7 +200,6 @@ blocked-by-default:
   - wait appl/blocked-by-default --for=condition=Ready --timeout=3m
   - patch appl/blocked-by-default --type=merge --patch={"spec":{"volumes":null}}
   rejected: true
-  notReady: FieldConflict
   remedy:
   - patch deployment/blocked-by-default --patch={"spec":{"template":{"spec":{"volumes":null}}}}
 
