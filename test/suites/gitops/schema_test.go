@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,7 +34,8 @@ func TestJSONSchemaAcceptsEverySample(t *testing.T) {
 	validate := validator(g)
 	count := 0
 	g.Expect(filepath.WalkDir("../../../deploy/samples", func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".yaml" || filepath.Base(filepath.Dir(path)) == "templates" {
+		isTemplate := slices.Contains([]string{"templates", "helm"}, filepath.Base(filepath.Dir(path)))
+		if err != nil || filepath.Ext(path) != ".yaml" || isTemplate {
 			return err
 		}
 		content, err := os.ReadFile(path)
