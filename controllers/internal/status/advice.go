@@ -158,7 +158,9 @@ func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
 }
 
 // advice returns the remedies for some conflicting fields of a child: the edits of the spec, and then taking the fields.
-func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, fields []ownership.FieldConflict) string {
+func advice(
+	app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, fields []ownership.FieldConflict, manifest *manifestName,
+) string {
 	var parts, edits []string
 	var conflicts []ownership.Conflict
 	paths := map[string][]string{} // by their edit
@@ -174,10 +176,14 @@ func advice(app *v1alpha1.Application, sources *desired.Sources, result *outcome
 
 	if isStoppedByHotfix(result) {
 		parts = append(parts, "Scaling the Deployment up can start the stopped release again",
-			"To start another release, put it into the spec, scale the Application to 0 in its manifest, wait until it is Ready, and scale it up")
+			fmt.Sprintf("To start another release, put it into %s with replicas: 0, deploy that, wait until the Application is Ready, "+
+				"and then raise replicas", manifest.mention()))
 		if isSyncedFromGit(app) {
 			parts = append(parts, "In Git, that takes two commits")
 		}
+	}
+	if len(edits) > 0 && !isSyncedFromGit(app) { // gitWarning names the place for the other Applications
+		parts = append(parts, fmt.Sprintf("To change the spec, edit %s, and deploy that", manifest.mention()))
 	}
 	for _, edit := range edits {
 		parts = append(parts, fmt.Sprintf("For %s, you can %s", strings.Join(firstOf(paths[edit], maxNamedConflicts), " and "), edit))

@@ -62,8 +62,8 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 				continue
 			}
 			if c.Owner().IsAutoscaler() {
-				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec",
-					result.Describe(), effect)
+				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from %s",
+					result.Describe(), effect, ManifestOf(app.Name))
 				if !c.Owner().IsHorizontalPodAutoscaler() { // the manager is only presumed to be an autoscaler
 					autoscaler += fmt.Sprintf(" or, if %q no longer scales it, run kubectl application take %s --shared --namespace=%s "+
 						"with that name in --manager", c.Manager, app.Name, app.Namespace)

@@ -77,7 +77,7 @@ func yieldMessage(app *v1alpha1.Application, sources *desired.Sources, result *o
 	each := "Each field"
 	if len(abandoned) > 0 {
 		each = "Each field with a known owner"
-		parts = append(parts, gitWarning(app), advice(app, sources, result, abandoned))
+		parts = append(parts, gitWarning(app), advice(app, sources, result, abandoned, &manifestName{application: app.Name}))
 	}
 	if len(abandoned) < len(ownership.GroupByField(result.Conflicts)) {
 		parts = append(parts, each+" is applied again as soon as its manager releases it or sets the desired value")

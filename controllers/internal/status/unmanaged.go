@@ -92,7 +92,7 @@ func Removed(result *outcome.Result) (fields []string, message string) {
 	owners := ownersByField(result.Removed)
 	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("%s has lost values of other managers, "+
 		"because the spec has removed or renamed their container, port or other list item. "+
-		"If they are still needed, put them into the spec. Removed: %s", result.Describe(), listOwned(owners))
+		"If they are still needed, put them into the Application's manifest or Helm values. Removed: %s", result.Describe(), listOwned(owners))
 }
 
 // ownersByField returns the quoted names of the managers for each field of some entries.
@@ -120,8 +120,8 @@ func unownedObstacles(result *outcome.Result) string {
 	if len(fields) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the spec, or remove the field from the %s",
-		result.Describe(), listSome(fields), result.Kind)
+	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the Application's manifest or Helm values, "+
+		"or remove the field from the %s", result.Describe(), listSome(fields), result.Kind)
 }
 
 // unownedOrigins lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.

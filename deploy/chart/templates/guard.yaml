@@ -43,8 +43,8 @@ spec:
   - expression: '!variables.belongs || variables.owns == variables.owned'
     messageExpression: |-
       "this change to Deployment " + object.metadata.name + " belongs in " +
-      (variables.changed.size() == 0 ? "" : "spec." + variables.changed.join(" and spec.") + " of ") + "Application " + params.metadata.name + ": make it there, with kubectl edit applications.application.mycompany.io/" +
-      params.metadata.name + " --namespace " + params.metadata.namespace
+      (variables.changed.size() == 0 ? "" : "spec." + variables.changed.join(" and spec.") + " of ") + "Application " + params.metadata.name +
+      ": make it in the Application's manifest or Helm values"
     reason: Forbidden
   variables:
   - expression: dyn(dyn(params.spec).transformMap(k, v, v != null, v))
@@ -157,8 +157,8 @@ spec:
   - expression: '!variables.belongs || variables.selector || variables.owns == variables.owned'
     messageExpression: |-
       "this change to Service " + object.metadata.name + " belongs in " +
-      (variables.changed.size() == 0 ? "" : "spec." + variables.changed.join(" and spec.") + " of ") + "Application " + params.metadata.name + ": make it there, with kubectl edit applications.application.mycompany.io/" +
-      params.metadata.name + " --namespace " + params.metadata.namespace
+      (variables.changed.size() == 0 ? "" : "spec." + variables.changed.join(" and spec.") + " of ") + "Application " + params.metadata.name +
+      ": make it in the Application's manifest or Helm values"
     reason: Forbidden
   - expression: '!variables.belongs || !variables.selector'
     messageExpression: |-

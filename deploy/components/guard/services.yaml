@@ -97,8 +97,8 @@ spec:
     reason: Forbidden
     messageExpression: |-
       "this change to Service " + object.metadata.name + " belongs in " +
-      (variables.changed.size() == 0 ? "" : "spec." + variables.changed.join(" and spec.") + " of ") + "Application " + params.metadata.name + ": make it there, with kubectl edit applications.application.mycompany.io/" +
-      params.metadata.name + " --namespace " + params.metadata.namespace
+      (variables.changed.size() == 0 ? "" : "spec." + variables.changed.join(" and spec.") + " of ") + "Application " + params.metadata.name +
+      ": make it in the Application's manifest or Helm values"
   - expression: "!variables.belongs || !variables.selector"
     reason: Forbidden
     messageExpression: |-

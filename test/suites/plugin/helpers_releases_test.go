@@ -140,3 +140,12 @@ func revisionNumber(replicaSet *appsv1.ReplicaSet) int64 {
 	number, _ := strconv.ParseInt(replicaSet.Annotations["deployment.kubernetes.io/revision"], 10, 64)
 	return number
 }
+
+// replicaSetGeneration returns the generation of an image's ReplicaSet, which rises whenever that is scaled, however briefly.
+func replicaSetGeneration(ctx context.Context, image string) string {
+	GinkgoHelper()
+	generation := kubectlInNamespace(ctx, "", "get", "replicasets",
+		`--output=jsonpath={.items[?(@.spec.template.spec.containers[0].image=="`+image+`")].metadata.generation}`)
+	Expect(generation).NotTo(BeEmpty(), "no ReplicaSet has the image %s", image)
+	return generation
+}

@@ -18,7 +18,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
 		Entry("is to commit if Argo CD has applied it", "argocd-controller", "commit it to Application web in Git"),
-		Entry("is to edit the spec if Helm has applied it", "helm", "copy it to Application web"),
+		Entry("is to edit the values if Helm has applied it", "helm", "put it into the manifest or Helm values of Application web"),
 	)
 
 	DescribeTable("names the whole part to remove, and the release then goes out:", func(ctx SpecContext, fields, hotfix, part, removal string) {
@@ -62,17 +62,11 @@ var _ = Describe("The advice on a hotfix", func() {
 		givenHandled(ctx, "{image: a:1, replicas: 2}")
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("apply a good one with replicas: 0, wait until Application web is Ready"))
 
-		// The generation of a ReplicaSet rises whenever it is scaled, however briefly.
-		stoppedGeneration := func() string {
-			return kubectlInNamespace(ctx, "", "get", "replicasets",
-				`--output=jsonpath={.items[?(@.spec.template.spec.containers[0].image=="a:harmful")].metadata.generation}`)
-		}
-		before := stoppedGeneration()
-		Expect(before).NotTo(BeEmpty())
+		before := replicaSetGeneration(ctx, "a:harmful")
 		restart(ctx)
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:1"))
 		Eventually(ctx, podUIDs).Should(HaveLen(2))
-		Expect(stoppedGeneration()).To(Equal(before))
+		Expect(replicaSetGeneration(ctx, "a:harmful")).To(Equal(before))
 		expectNextRelease(ctx, "replicas: 3")
 	},
 		Entry("scales the Application", func(ctx context.Context) {

@@ -134,7 +134,7 @@ var _ = Describe("The admission guard against manual edits", func() {
 		GinkgoHelper()
 		return kubectl(ctx, append(args, "--namespace", namespace)...)
 	}
-	const instead = " of Application web: make it there, with kubectl edit applications.application.mycompany.io/web --namespace "
+	const instead = " of Application web: make it in the Application's manifest or Helm values"
 
 	It("warns only about edits of fields that an Application sets", func(ctx SpecContext) {
 		installGuard(ctx, "guard", namespace)
@@ -143,7 +143,7 @@ var _ = Describe("The admission guard against manual edits", func() {
 		}
 		Expect(image("2")).To(And(
 			HavePrefix("Warning: Validation failed for ValidatingAdmissionPolicy 'application-operator-guard-deployments'"),
-			ContainSubstring("this change to Deployment web belongs in spec.image"+instead+namespace),
+			ContainSubstring("this change to Deployment web belongs in spec.image"+instead),
 			HaveSuffix("deployment.apps/web image updated\n")))
 		Expect(inNamespace(ctx, "set", "env", "deployment/web", "A=b")).To(ContainSubstring("belongs in spec.env of Application web"))
 		Expect(inNamespace(ctx, "patch", "deployment/web", "--type=merge", "--patch", `{"spec":{"replicas":7}}`)).To(
@@ -178,7 +178,7 @@ var _ = Describe("The admission guard against manual edits", func() {
 			_, err := env.Kubectl(ctx, "set", "image", "deployment/web", "app=registry.example/web:2", "--namespace", namespace, "--dry-run=server")
 			return err
 		}
-		Expect(edit()).To(MatchError(ContainSubstring("this change to Deployment web belongs in spec.image" + instead + namespace)))
+		Expect(edit()).To(MatchError(ContainSubstring("this change to Deployment web belongs in spec.image" + instead)))
 		Expect(inNamespace(ctx, "scale", "deployment/web", "--replicas=2")).To(ContainSubstring("scaled"))
 
 		By("letting a controller write")
