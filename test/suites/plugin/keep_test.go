@@ -42,7 +42,7 @@ var _ = It("The keep command says that an added variable has no conflict and is 
 	givenSynced(ctx, "{image: a:1, env: [{name: A, value: a}]}")
 	mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG=1")
 	for _, field := range []string{".env", `.env[name="DEBUG"]`, `.env[name="DEBUG"].value`} {
-		Expect(succeeds(ctx, "keep", "web", container+field, "--yes")).To(MatchRegexp("DEBUG.* has no conflict.*add it to the spec yourself"))
+		Expect(succeeds(ctx, "keep", "web", container+field, "--yes")).To(MatchRegexp("DEBUG.* has no conflict.*add it to your manifest"))
 	}
 	Expect(succeeds(ctx, "keep", "web", container+".image", "--yes")).To(ContainSubstring("Nothing needs to be changed"))
 })

@@ -68,7 +68,8 @@ func (r Request) ExplainEmpty(p *Plan) string {
 		}
 		added := selectedOf(knownFields(child).Difference(child.Intent.Fields()), child, r.Selection)
 		if paths := leaves(added); len(paths) > 0 {
-			return fmt.Sprintf("%s of %s has no conflict, because the spec does not set it. It stays, but was not copied: add it to the spec yourself.",
+			return fmt.Sprintf("%s of %s has no conflict, because the spec does not set it. It stays, but was not copied: "+
+				"add it to your manifest or Helm values.",
 				paths[0], child.Reference())
 		}
 	}
