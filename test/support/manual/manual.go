@@ -21,27 +21,52 @@ type Command struct {
 var root = filepath.Join("..", "..", "..")
 
 var (
-	consoleBlock = regexp.MustCompile("(?s)```console\n(.*?)```")
-	yamlBlock    = regexp.MustCompile("(?s)( *)```yaml\n(.*?)```")
-	shellBlock   = regexp.MustCompile("(?s)```sh\n(.*?)```")
-	nextHeading  = regexp.MustCompile(`(?m)^##+ `)
+	recipeBlock = regexp.MustCompile("(?s)( *)```(console|yaml)\n(.*?) *```")
+	shellBlock  = regexp.MustCompile("(?s)```sh\n(.*?)```")
+	nextHeading = regexp.MustCompile(`(?m)^##+ `)
 )
 
 // Commands returns the commands in the console blocks of one section, without those of its subsections. The page is a
 // path in the repository, and the heading includes its number signs.
 func Commands(page, heading string) ([]Command, error) {
-	section, err := readSection(page, heading)
+	blocks, err := Blocks(page, heading)
 	if err != nil {
 		return nil, err
 	}
 	var commands []Command
-	for _, block := range consoleBlock.FindAllStringSubmatch(section, -1) {
-		commands = append(commands, parse(block[1])...)
+	for _, block := range blocks {
+		commands = append(commands, block.Commands...)
 	}
 	if len(commands) == 0 {
 		return nil, fmt.Errorf("%s has no command in a console block under the heading %q", page, heading)
 	}
 	return commands, nil
+}
+
+// Block is either a YAML block or a console block.
+type Block struct {
+	YAML     string
+	Commands []Command
+}
+
+// Blocks returns the YAML and console blocks of a section in order, without the indentation of a list item. Its arguments are
+// those of Commands.
+func Blocks(page, heading string) ([]Block, error) {
+	section, err := readSection(page, heading)
+	if err != nil {
+		return nil, err
+	}
+	var blocks []Block
+	for _, match := range recipeBlock.FindAllStringSubmatch(section, -1) {
+		indentation, language := match[1], match[2]
+		text := strings.ReplaceAll("\n"+match[3], "\n"+indentation, "\n")[1:]
+		if language == "yaml" {
+			blocks = append(blocks, Block{YAML: text})
+		} else {
+			blocks = append(blocks, Block{Commands: parse(text)})
+		}
+	}
+	return blocks, nil
 }
 
 // Manifest returns the first YAML block of a section. Its arguments are those of Commands.
@@ -53,16 +78,17 @@ func Manifest(page, heading string) (string, error) {
 	return manifests[0], nil
 }
 
-// Manifests returns all YAML blocks of a section, without the indentation of a list item. Its arguments are those of Commands.
+// Manifests returns all YAML blocks of a section. Its arguments are those of Commands.
 func Manifests(page, heading string) ([]string, error) {
-	section, err := readSection(page, heading)
+	blocks, err := Blocks(page, heading)
 	if err != nil {
 		return nil, err
 	}
 	var manifests []string
-	for _, block := range yamlBlock.FindAllStringSubmatch(section, -1) {
-		indentation, text := block[1], block[2]
-		manifests = append(manifests, strings.ReplaceAll("\n"+text, "\n"+indentation, "\n")[1:])
+	for _, block := range blocks {
+		if block.YAML != "" {
+			manifests = append(manifests, block.YAML)
+		}
 	}
 	if len(manifests) == 0 {
 		return nil, fmt.Errorf("%s has no YAML block under the heading %q", page, heading)

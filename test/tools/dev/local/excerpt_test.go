@@ -34,7 +34,7 @@ func TestReadmeShowsTheTourThatTheDemoChecks(t *testing.T) {
 	g.Expect(string(readme)).To(ContainSubstring("$ kubectl " + shellJoin(ownersCommand) + "\n" + twoOwners))
 	for _, step := range tour {
 		for _, command := range step.commands {
-			g.Expect(string(readme)).To(ContainSubstring("$ kubectl " + shellJoin(command) + "\n"))
+			g.Expect(string(readme)).To(ContainSubstring("$ " + command + "\n"))
 		}
 	}
 }

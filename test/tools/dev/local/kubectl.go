@@ -46,6 +46,23 @@ func (t *terminal) kubectl(ctx context.Context, args ...string) (string, error) 
 	return strings.TrimSpace(output), nil
 }
 
+// shell prints and runs a command line that uses kubectl.
+func (t *terminal) shell(ctx context.Context, line string) error {
+	fmt.Fprintf(t.out, "$ %s\n", line)
+	kubectl, err := t.cluster.KubectlCommand(ctx)
+	if err != nil {
+		return err
+	}
+	cmd := exec.CommandContext(ctx, "sh", "-c", `kubectl() { "$KUBECTL" "$@"; }; `+line)
+	cmd.Env = append(kubectl.Environ(), "KUBECTL="+kubectl.Path)
+	cmd.Stdout = t.out
+	cmd.Stderr = t.out
+	if err := cmd.Run(); err != nil {
+		return fmt.Errorf("%s: %w", line, err)
+	}
+	return nil
+}
+
 // runAll prints and runs several kubectl commands whose output is not checked.
 func (t *terminal) runAll(ctx context.Context, commands ...[]string) error {
 	for _, args := range commands {

@@ -97,7 +97,7 @@ func testRunInBackground(t *testing.T, s *state) {
 	kubectl(t, s, "apply", "--filename", existing)
 	for n := range 2 {
 		if n == 1 {
-			// Edit the sample as the printed instructions suggest. The resulting conflict must not block a second run.
+			// Edit the sample in the cluster. The resulting conflict must not block a second run.
 			kubectl(t, s, "patch", "application/web", "--namespace=shop", "--type=merge", `--patch={"spec":{"image":"nginx:1.30"}}`)
 		}
 		out := &output{}

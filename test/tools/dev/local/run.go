@@ -185,7 +185,7 @@ func printNextSteps(out io.Writer, s *state, c *cluster.Cluster) error {
 		fmt.Fprintf(out, "\nThe nodes are simulated and run no container. Every pod becomes ready, unless its image's name contains %s.\n", cluster.BrokenImage)
 	}
 	fmt.Fprintf(out, `
-In another terminal:
+In another terminal, in this directory:
 
 %s
 %s

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"strings"
 )
 
@@ -39,32 +40,46 @@ const twoOwners = `…
 
 // conflictMessage begins the README's message, after a user has scaled the Deployment.
 const conflictMessage = `Releases are blocked, and Deployment web keeps its live value: "kubectl" owns .spec.replicas, which is 5 (the Application has 3). ` +
-	"To keep a live value, copy it to Application web. To discard a live value, give the Deployment the Application's value. " +
-	"After either step, set the Application's spec.hotfixPolicy to Absorb, or the next change of that field conflicts again."
+	"To keep a live value, put it into the manifest or Helm values of Application web, and deploy that. " +
+	"To discard a live value, give the Deployment the Application's value."
 
 // The commands of the README's tour. The demo checks their effects, and `make run` prints them.
 var (
 	scaleCommand   = []string{"scale", deployment, "--replicas=5", "--namespace", sampleNamespace}
 	listCommand    = []string{"get", "appl", "--namespace", sampleNamespace}
 	messageCommand = []string{"get", application, "--namespace", sampleNamespace, "--output", "jsonpath={.status.message}"}
-	keepCommand    = patchCommand(`{"spec":{"replicas":5,"hotfixPolicy":"Absorb"}}`)
-	releaseCommand = patchCommand(`{"spec":{"replicas":2}}`)
 	readyCommand   = []string{"wait", application, "--namespace", sampleNamespace, "--for=condition=Ready"}
 )
 
-func patchCommand(patch string) []string {
-	return []string{"patch", application, "--namespace", sampleNamespace, "--type=merge", "--patch", patch}
+// applyWithCount returns the command line that applies the sample with another replica count. sed stands in for the user's editor.
+func applyWithCount(samples string, count int) string {
+	file := shellQuote(filepath.Join(samples, sampleName+".yaml"))
+	return fmt.Sprintf("sed 's/replicas: 3/replicas: %d/' %s | kubectl apply --server-side --filename -", count, file)
 }
 
-// tour is the README's tour in steps.
+func kubectlLine(args []string) string { return "kubectl " + shellJoin(args) }
+
+// tour is the README's tour in steps. Its commands run in the repository's root.
 var tour = []struct {
 	title    string
-	commands [][]string
+	commands []string
 }{
-	{"Scale the Deployment directly. The operator does not revert that, but reports a conflict.", [][]string{scaleCommand, listCommand}},
-	{"See who owns each field, and what the operator advises.", [][]string{ownersCommand, messageCommand}},
-	{"Keep the count. With hotfixPolicy Absorb, the operator becomes its only owner again.", [][]string{keepCommand, readyCommand}},
-	{"Release the next change.", [][]string{releaseCommand, readyCommand}},
+	{
+		title:    "Scale the Deployment directly. The operator does not revert that, but reports a conflict.",
+		commands: []string{kubectlLine(scaleCommand), kubectlLine(listCommand)},
+	},
+	{
+		title:    "See who owns each field, and what the operator advises.",
+		commands: []string{kubectlLine(ownersCommand), kubectlLine(messageCommand)},
+	},
+	{
+		title:    "Keep the count in the file. With hotfixPolicy Absorb, the operator becomes its only owner again.",
+		commands: []string{applyWithCount("deploy/samples", 5), kubectlLine(readyCommand)},
+	},
+	{
+		title:    "Release the next change.",
+		commands: []string{applyWithCount("deploy/samples", 2), kubectlLine(readyCommand)},
+	},
 }
 
 // tourScript returns the tour as a shell script with comments.
@@ -73,7 +88,7 @@ func tourScript() string {
 	for i, step := range tour {
 		fmt.Fprintf(&script, "\n# %d. %s\n", i+1, step.title)
 		for _, command := range step.commands {
-			fmt.Fprintf(&script, "kubectl %s\n", shellJoin(command))
+			fmt.Fprintln(&script, command)
 		}
 	}
 	return script.String()
@@ -132,10 +147,12 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 	return expectEqual("replicas of the Deployment", live, "5")
 }
 
-func showResolution(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("4. One edit of the Application keeps the count and ends the conflict.")
+func showResolution(ctx context.Context, t *terminal, i *installation) error {
+	t.say("4. One edit of the Application's file keeps the count and ends the conflict.")
+	if err := t.shell(ctx, applyWithCount(i.samples(), 5)); err != nil {
+		return err
+	}
 	if err := t.runAll(ctx,
-		keepCommand,
 		append(readyCommand, waitLimit),
 		[]string{namespaceFlag, "get", "appl,deployment,service,pods"},
 	); err != nil {
@@ -155,9 +172,12 @@ func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 	return expectEqual("replicas of the Deployment", live, "5")
 }
 
-func showRelease(ctx context.Context, t *terminal, _ *installation) error {
+func showRelease(ctx context.Context, t *terminal, i *installation) error {
 	t.say("5. Under hotfixPolicy Absorb, kubectl no longer owns the count, so the next release goes out.")
-	if err := t.runAll(ctx, releaseCommand, append(readyCommand, waitLimit)); err != nil {
+	if err := t.shell(ctx, applyWithCount(i.samples(), 2)); err != nil {
+		return err
+	}
+	if err := t.runAll(ctx, append(readyCommand, waitLimit)); err != nil {
 		return err
 	}
 	live, err := t.kubectl(ctx, namespaceFlag, "get", deployment, replicasPath)
