@@ -151,6 +151,22 @@ func (m *chartMove) expectAsUntouchedChart() {
 	plain.kubectl("delete", "deployments,horizontalpodautoscalers", "--all")
 }
 
+// rollBackBadRelease follows the page on rollbacks.
+func (m *chartMove) rollBackBadRelease() {
+	good := m.deployment().Spec.Template.Spec.Containers[0].Image
+	m.run(m.upgrade + " --set image.tag=bad")
+	m.expectImage("shop:bad")
+	commands, err := manual.Commands("deploy/docs/rollback.md", "## With Argo CD, Flux or Helm")
+	m.Expect(err).NotTo(HaveOccurred())
+	for _, command := range commands {
+		output, err := m.try(command.Script + " --namespace shop")
+		m.Expect(err).NotTo(HaveOccurred())
+		m.Expect(command.Missing(output)).To(BeEmpty(), command.Script)
+	}
+	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", good)))
+	m.run(m.release)
+}
+
 // moveChart follows the page from its first step to going back. A client-side release stays client-side, as under Helm 3.
 func moveChart(j *journey, values string) {
 	m := newChartMove(j, values)
@@ -173,6 +189,7 @@ func moveChart(j *journey, values string) {
 	m.run(m.release)
 	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(And(HaveField("Image", "shop:2"), HaveField("Env", HaveLen(1)))))
 	m.expectAsUntouchedChart()
+	m.rollBackBadRelease()
 	m.recordPods()
 
 	j.t.Log("going back from the policy Delete")

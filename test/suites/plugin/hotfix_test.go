@@ -25,15 +25,6 @@ func managersOf(object client.Object) (names []string) {
 var _ = Describe("After a manual hotfix of the Deployment, the next spec change", func() {
 	BeforeEach(func(ctx SpecContext) { givenSynced(ctx, `{image: "a:1"}`) })
 
-	It("rolls out once the keep command has copied the hotfix into the spec", func(ctx SpecContext) {
-		hotfix(ctx)
-		generation := theDeployment(ctx).Generation
-		Expect(commandsIn(succeeds(ctx, "keep", "web", "--all", "--yes"))).To(BeEmpty())
-		Expect(managersOf(theDeployment(ctx))).NotTo(ContainElement("kubectl-set"))
-		Expect(theDeployment(ctx).Generation).To(Equal(generation))
-		expectNextRelease(ctx, "")
-	})
-
 	It("is blocked if the hotfix was copied into the spec by hand, until the printed command is run", func(ctx SpecContext) {
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:2"}`)

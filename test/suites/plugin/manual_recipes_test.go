@@ -1,0 +1,197 @@
+package plugin
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/support/manual"
+)
+
+const (
+	conflictsPage = "deploy/docs/conflicts.md"
+	rollbackPage  = "deploy/docs/rollback.md"
+)
+
+// Each spec begins with shop:1.0 under the default policies. The suite e2e runs "Pause and undo", and gitops the rollback with Helm.
+var _ = Describe("The manual's recipe works as printed, up to the next release:", withControllers, func() {
+	var r *reader
+	BeforeEach(func(ctx SpecContext) {
+		r = &reader{folder: GinkgoT().TempDir()}
+		r.release(ctx, "spec: {image: 'shop:1.0', replicas: 2}")
+	})
+
+	Context("after a hotfix,", func() {
+		BeforeEach(func(ctx SpecContext) { r.hotfix(ctx, "shop:1.0.1") })
+
+		It("keeping it with kubectl", func(ctx SpecContext) {
+			pods := podUIDs(ctx)
+			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")[:2]...)
+			Expect(podUIDs(ctx)).To(ConsistOf(pods))
+			r.expectLastingImage(ctx, "shop:1.0.1")
+		})
+
+		It("keeping it with the plugin", func(ctx SpecContext) {
+			pods := podUIDs(ctx)
+			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")[2:]...)
+			r.edit("spec: {image: 'shop:1.0.1'}")
+			Expect(podUIDs(ctx)).To(ConsistOf(pods))
+			r.expectLastingImage(ctx, "shop:1.0.1")
+		})
+
+		It("undoing it with kubectl", func(ctx SpecContext) {
+			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[:2]...)
+			r.expectLastingImage(ctx, "shop:1.0")
+		})
+
+		It("undoing it with the plugin", func(ctx SpecContext) {
+			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[2:]...)
+			r.expectLastingImage(ctx, "shop:1.0")
+		})
+
+		It("replacing it with kubectl", func(ctx SpecContext) {
+			r.follow(ctx, blocksOf(conflictsPage, "## Replace the hotfix")[:2]...)
+			r.expectLastingImage(ctx, "shop:1.1")
+		})
+
+		It("replacing it with the plugin", func(ctx SpecContext) {
+			r.edit("spec: {image: 'shop:1.1'}")
+			r.follow(ctx, blocksOf(conflictsPage, "## Replace the hotfix")[2:]...)
+			r.expectLastingImage(ctx, "shop:1.1")
+		})
+
+		It("keeping it under Flux", func(ctx SpecContext) {
+			mustKubectl(ctx, "label", "appl/web", "kustomize.toolkit.fluxcd.io/name=shop")
+			blocks := blocksOf(conflictsPage, "## With Argo CD or Flux")
+			r.follow(ctx, blocks[0])
+
+			By("syncing before the commit")
+			r.run(ctx, "kubectl apply -f app.yaml")
+			awaitConflicts(ctx)
+			Expect(theContainer(ctx).Image).To(Equal("shop:1.0.1"))
+
+			r.release(ctx, "spec: {image: 'shop:1.0.1'}")
+			r.follow(ctx, blocks[1:]...)
+			r.expectLastingImage(ctx, "shop:1.0.1")
+		})
+	})
+
+	Context("after a bad release,", func() {
+		const commit = "git add app.yaml && git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit --message=release"
+		BeforeEach(func(ctx SpecContext) {
+			r.run(ctx, "git init && "+commit)
+			r.release(ctx, "spec: {image: 'shop:1.1'}")
+			r.run(ctx, commit)
+		})
+
+		DescribeTable("rolling back", func(ctx SpecContext, heading string) {
+			r.follow(ctx, blocksOf(rollbackPage, heading)...)
+			r.edit("spec: {image: 'shop:1.0'}")
+			r.expectLastingImage(ctx, "shop:1.0")
+		},
+			Entry("with the earlier file", "## Apply the earlier file"),
+			Entry("with the plugin", "## Roll back with the plugin"),
+		)
+
+		It("going back two releases", func(ctx SpecContext) {
+			r.release(ctx, "spec: {image: 'shop:1.2'}")
+			r.follow(ctx, blocksOf(rollbackPage, "### Go back further")...)
+			r.edit("spec: {image: 'shop:1.0'}")
+			r.expectLastingImage(ctx, "shop:1.0")
+		})
+
+		It("rolling back past a hotfix", func(ctx SpecContext) {
+			r.hotfix(ctx, "shop:1.1.1")
+			r.follow(ctx, blocksOf(rollbackPage, "## After a change with kubectl")...)
+			r.edit("spec: {image: 'shop:1.0'}")
+			r.expectLastingImage(ctx, "shop:1.0")
+		})
+
+		It("replacing it at zero replicas", func(ctx SpecContext) {
+			r.run(ctx, "kubectl scale deployment/web --replicas=0")
+			Eventually(ctx, podUIDs).Should(BeEmpty())
+			stopped := replicaSetGeneration(ctx, "shop:1.1")
+			r.follow(ctx, blocksOf(conflictsPage, "## After scaling to zero")...)
+			r.expectLastingImage(ctx, "shop:1.0")
+			Expect(replicaSetGeneration(ctx, "shop:1.1")).To(Equal(stopped), "no pod of the stopped release should start")
+		})
+	})
+})
+
+func blocksOf(page, heading string) []manual.Block {
+	GinkgoHelper()
+	blocks, err := manual.Blocks(page, heading)
+	Expect(err).NotTo(HaveOccurred())
+	Expect(blocks).NotTo(BeEmpty(), "%s has no block under %q", page, heading)
+	return blocks
+}
+
+// reader follows the manual in a folder that has the Application's file, app.yaml.
+type reader struct {
+	folder string
+	file   struct {
+		Spec map[string]json.RawMessage `json:"spec"`
+	}
+}
+
+// follow copies each YAML block into the file, and runs each command.
+func (r *reader) follow(ctx context.Context, blocks ...manual.Block) {
+	GinkgoHelper()
+	for _, block := range blocks {
+		if block.YAML != "" {
+			r.edit(block.YAML)
+		}
+		for _, command := range block.Commands {
+			expectShownOutput(ctx, r.folder, command)
+		}
+	}
+}
+
+// edit sets some fields of the spec in the file, and keeps the others.
+func (r *reader) edit(fields string) {
+	GinkgoHelper()
+	Expect(yaml.Unmarshal([]byte(fields), &r.file)).To(Succeed())
+	spec, err := json.Marshal(r.file.Spec)
+	Expect(err).NotTo(HaveOccurred())
+	Expect(os.WriteFile(filepath.Join(r.folder, "app.yaml"), []byte(manifest(string(spec))), 0o600)).To(Succeed())
+}
+
+func (r *reader) run(ctx context.Context, script string) {
+	GinkgoHelper()
+	expectShownOutput(ctx, r.folder, manual.Command{Script: script})
+}
+
+func (r *reader) release(ctx context.Context, fields string) {
+	GinkgoHelper()
+	r.edit(fields)
+	r.run(ctx, "kubectl apply -f app.yaml && kubectl wait appl/web --for=condition=Ready --timeout=1m")
+	awaitHistory(ctx)
+}
+
+func (r *reader) hotfix(ctx context.Context, image string) {
+	GinkgoHelper()
+	r.run(ctx, "kubectl set image deployment/web app="+image+" && kubectl rollout status deployment/web --timeout=1m")
+	awaitConflicts(ctx)
+	Eventually(ctx, podImages).Should(ConsistOf(image, image))
+}
+
+// expectLastingImage checks that the pods run an image, that a release of another field keeps it, and that the next image goes out.
+func (r *reader) expectLastingImage(ctx context.Context, image string) {
+	GinkgoHelper()
+	Eventually(ctx, podImages).Should(ConsistOf(image, image), "after the recipe")
+	r.release(ctx, "spec: {replicas: 1}")
+	Eventually(ctx, podImages).Should(ConsistOf(image), "after a release of another field")
+	r.release(ctx, "spec: {image: 'shop:2.0'}")
+	Eventually(ctx, podImages).Should(ConsistOf("shop:2.0"), "after a release of the next image")
+}
+
+func podImages(ctx context.Context) []string {
+	GinkgoHelper()
+	return strings.Fields(kubectlInNamespace(ctx, "", "get", "pods", "--output=jsonpath={.items[*].spec.containers[0].image}"))
+}
