@@ -129,7 +129,7 @@ func (m *chartMove) handOver() {
 	policy, err := manual.Manifest(helmPage, "## Steps")
 	m.Expect(err).NotTo(HaveOccurred())
 	m.edit(m.values, func(values string) string { return values + policy })
-	output := m.refuses(m.upgrade, "kubectl annotate")
+	output := m.refuses(m.upgrade, "kubectl annotate deployment/worker ")
 	m.run(strings.Join(regexp.MustCompile(`(?m)^kubectl .*`).FindAllString(output, -1), "\n"))
 	m.run(m.upgrade)
 }
@@ -173,10 +173,15 @@ func moveChart(j *journey, values string) {
 	if j.isClientSide {
 		m.release = strings.Replace(m.release, "--server-side=true", "--server-side=false", 1)
 	}
+	if values == "staging.yaml" {
+		// An owner that is no Application does not make the Deployment adopted.
+		owner := "{apiVersion: v1, kind: ConfigMap, name: settings, uid: '" + m.kubectl("get", "configmap/settings", "--output=jsonpath={.metadata.uid}") + "'}"
+		m.kubectl("patch", "deployment/web", "--patch=metadata: {ownerReferences: ["+owner+"]}")
+	}
 	m.prepareChart()
 	m.refuses(m.upgrade+" --set applicationPolicy=Delete", "Deployment web is not adopted yet")
 	m.handOver()
-	m.Eventually(m.deployment).Should(HaveField("OwnerReferences", HaveLen(1)))
+	m.Eventually(m.deployment).Should(HaveField("OwnerReferences", ContainElement(HaveField("Kind", "Application"))))
 	m.refuses(m.upgrade, "kubectl application adopt web")
 	m.run(m.adopt)
 	m.run(m.release)

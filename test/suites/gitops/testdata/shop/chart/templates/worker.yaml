@@ -1,6 +1,9 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: worker}
+# No values file sets nameSuffix, namespace or queue.
+metadata:
+  name: worker{{ .Values.nameSuffix }}
+  namespace: {{ .Values.namespace }}
 spec:
   replicas: 1
   selector:
@@ -15,6 +18,7 @@ spec:
       containers:
       - name: worker
         image: {{ .Values.image.repository }}:{{ .Values.image.tag }}
+        env: [{name: QUEUE, value: "jobs{{ .Values.queue }}"}]
         args:
         - |
           work --forever
