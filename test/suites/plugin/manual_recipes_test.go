@@ -17,12 +17,14 @@ import (
 const (
 	conflictsPage = "deploy/docs/conflicts.md"
 	rollbackPage  = "deploy/docs/rollback.md"
+	onCallRole    = "application-on-call"
 )
 
 // Each spec begins with shop:1.0 under the default policies. The suite e2e runs "Pause and undo", and gitops the rollback with Helm.
 var _ = Describe("The manual's recipe works as printed, up to the next release:", withControllers, func() {
 	var r *reader
 	BeforeEach(func(ctx SpecContext) {
+		bindSampleRole(ctx, onCallRole)
 		r = &reader{folder: GinkgoT().TempDir()}
 		r.release(ctx, "spec: {image: 'shop:1.0', replicas: 2}")
 	})
@@ -132,7 +134,7 @@ func blocksOf(page, heading string) []manual.Block {
 	return blocks
 }
 
-// reader follows the manual in a folder that has the Application's file, app.yaml.
+// reader follows the manual under the sample Role for a person on call, in a folder that has the Application's file, app.yaml.
 type reader struct {
 	folder string
 	file   struct {
@@ -148,7 +150,7 @@ func (r *reader) follow(ctx context.Context, blocks ...manual.Block) {
 			r.edit(block.YAML)
 		}
 		for _, command := range block.Commands {
-			expectShownOutput(ctx, r.folder, command)
+			expectShownOutput(ctx, r.folder, command, "--as="+onCallRole)
 		}
 	}
 }
@@ -164,7 +166,7 @@ func (r *reader) edit(fields string) {
 
 func (r *reader) run(ctx context.Context, script string) {
 	GinkgoHelper()
-	expectShownOutput(ctx, r.folder, manual.Command{Script: script})
+	expectShownOutput(ctx, r.folder, manual.Command{Script: script}, "--as="+onCallRole)
 }
 
 func (r *reader) release(ctx context.Context, fields string) {

@@ -59,9 +59,12 @@ var _ = It("A passing job names the hotfix that its release has removed, and the
 })
 
 var _ = It("The manual's pipeline for kubectl passes a good release, and fails others with their cause", withControllers, func(ctx SpecContext) {
-	script := `kubectl() { command kubectl --namespace=` + namespace + ` "$@"; }` + "\n" + manualScript("### Without the plugin")
+	bindSampleRole(ctx, "application-release")
+	script := `kubectl() { command kubectl --as=application-release --namespace=` + namespace + ` "$@"; }` + "\n" + manualScript("### Without the plugin")
 	script = strings.Replace(script, "--timeout=10s", "--timeout=3s", 1)
-	Expect(runWithFile(ctx, script, "{image: a:1}").code).To(BeZero())
+	good := runWithFile(ctx, strings.Replace(script, "--timeout=15m", "--timeout=1m", 1), "{image: a:1}")
+	Expect(good.stderr).NotTo(MatchRegexp(permissionWarning))
+	Expect(good.code).To(BeZero())
 	Expect(theDeployment(ctx).Status.AvailableReplicas).To(BeEquivalentTo(1))
 
 	expectFailure := func(timeout, spec, cause string) {
