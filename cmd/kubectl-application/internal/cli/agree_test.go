@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"io"
 	"slices"
 	"strings"
@@ -18,5 +19,28 @@ func TestConfirmReadsOneLinePerPrompt(t *testing.T) {
 	}
 	if want := []bool{true, false, true, false}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestOnlyAnEndedPipeConfirmsWithoutAnAnswer(t *testing.T) {
+	for name, c := range map[string]struct {
+		input               string
+		isInterrupted, want bool
+	}{
+		"no input":                {want: true},
+		"yes":                     {input: "y\n", want: true},
+		"an empty line":           {input: "\n"},
+		"no without a line break": {input: "n"},
+		"an interrupt":            {isInterrupted: true},
+	} {
+		ctx, cancel := context.WithCancel(t.Context())
+		if c.isInterrupted {
+			cancel()
+		}
+		f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader(c.input), Out: io.Discard, ErrOut: io.Discard})
+		if got := f.ConfirmUnlessScripted(ctx); got != c.want {
+			t.Errorf("%s: confirmed is %t, want %t", name, got, c.want)
+		}
+		cancel()
 	}
 }
