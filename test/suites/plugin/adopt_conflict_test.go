@@ -68,3 +68,29 @@ var _ = Describe("A Deployment that kubectl apply created", func() {
 		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:newer"))
 	})
 })
+
+var _ = Describe("Before it adopts the Deployment of a deleted Application, the adopt command", func() {
+	const limited = "{image: 'a:1', port: 8080, expose: ClusterIP, deletionPolicy: Orphan, resources: {limits: {memory: 256Mi}}}"
+	BeforeEach(func(ctx SpecContext) {
+		givenSynced(ctx, limited)
+		mustKubectl(ctx, "delete", "appl/web")
+	})
+
+	It("names a limit that the new spec lacks, and the command that removes it", func(ctx SpecContext) {
+		givenHandled(ctx, "{image: 'a:1', port: 8080, expose: ClusterIP}")
+		r := pluginWithInput(ctx, "y\n", "adopt", "web")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(MatchRegexp(`(?s)Warning: deployment/web .*\.resources.*policy.*Proceed\?`))
+
+		pasteOnlyCommand(ctx, r.stderr)
+		Eventually(ctx, theContainer).Should(HaveField("Resources.Limits", BeEmpty()))
+		expectNextRelease(ctx, "")
+	})
+
+	It("does not warn if the spec is the same", func(ctx SpecContext) {
+		givenHandled(ctx, limited)
+		r := plugin(ctx, "adopt", "web", "--yes")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).NotTo(ContainSubstring("Warning"))
+	})
+})
