@@ -167,6 +167,20 @@ var _ = It("After the export's step for the count, a variable that is deleted fr
 	Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 })
 
+var _ = It("An export of a Service with one port for UDP and TCP can be applied client-side", func(ctx SpecContext) {
+	createDeployment(ctx, "web")
+	kubectlInNamespace(ctx, `---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web},
+  ports: [{name: dns, port: 53, protocol: UDP}, {name: dns-tcp, port: 53, protocol: TCP}]}}`, "apply", "--filename=-")
+	succeeds(ctx, "import", "web", "--adopt", "--yes")
+	exported := succeeds(ctx, "export", "web")
+	mustKubectl(ctx, "delete", "appl/web")
+	for range 2 {
+		kubectlInNamespace(ctx, exported, "apply", "--filename=-")
+		Expect(portsOf(ctx)).To(Equal("dns 53 UDP, dns-tcp 53 TCP"))
+	}
+})
+
 var _ = It("An export says that kubectl replace changes the pod template of a restarted Deployment", func(ctx SpecContext) {
 	givenSynced(ctx, "{image: a:1}")
 	mustKubectl(ctx, "rollout", "restart", "deployment/web")
