@@ -344,9 +344,67 @@ $`
 			mustKubectl(ctx, "patch", "deployment/web", "--type=merge", "--patch=spec: {template: {spec: {hostAliases: "+aliases+"}}}")
 		}
 		setAliases("[{ip: 192.0.2.1, hostnames: [a]}, {ip: 192.0.2.1, hostnames: [b]}]")
-		Expect(plugin(ctx, "import", "web").stderr).To(And(ContainSubstring("merge them"), ContainSubstring("kubectl replace")))
+		Expect(plugin(ctx, "import", "web").stderr).To(And(ContainSubstring("merge them"), ContainSubstring("kubectl replace"), Not(ContainSubstring("probes"))))
 		setAliases("[{ip: 192.0.2.1, hostnames: [a, b]}]")
 		Expect(succeeds(ctx, "import", "web")).To(ContainSubstring("192.0.2.1"))
+	})
+
+	It("advises on a port with two names in an order that keeps the Service's endpoints", withControllers, func(ctx SpecContext) {
+		const deployment = `---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+  spec: {containers: [{name: app, image: "a:1", ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 80}]}]}}}}`
+		kubectlInNamespace(ctx, deployment+`
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web},
+  ports: [{name: http, port: 80, targetPort: http}, {name: metrics, port: 81, targetPort: metrics}]}}`, "create", "--filename=-")
+		Expect(plugin(ctx, "import", "web").stderr).To(MatchRegexp("first point Services.* at the name that stays.*kubectl replace.*delete both"))
+
+		mustKubectl(ctx, "patch", "service/web", "--patch=spec: {ports: [{port: 81, targetPort: http}]}")
+		kubectlInNamespace(ctx, strings.Replace(deployment, ", {name: metrics, containerPort: 80}", "", 1), "replace", "--filename=-")
+		succeeds(ctx, "import", "web", "--adopt", "--yes")
+		expectRelease(ctx, "web")
+		awaitRollout(ctx)
+		Eventually(ctx, readyEndpoints).Should(Equal(map[string]int32{"web/http": 80, "web/metrics": 80}))
+	})
+
+	Context("beside two Services", func() {
+		BeforeEach(func(ctx SpecContext) {
+			createDeployment(ctx, "web")
+			mustKubectl(ctx, "expose", "deployment/web", "--port=80")
+			mustKubectl(ctx, "expose", "deployment/web", "--port=81", "--name=front")
+		})
+		controlled := func(ctx SpecContext) string {
+			return kubectlInNamespace(ctx, "", "get", "services", "--output=jsonpath={.items[?(@.metadata.ownerReferences)].metadata.name}")
+		}
+
+		It("prints a command that adopts the named Service, and can be repeated", func(ctx SpecContext) {
+			preview := plugin(ctx, "import", "deployment/web", "service/front").stderr
+			pasteOnlyCommand(ctx, preview)
+			Expect(controlled(ctx)).To(Equal("front"))
+			Expect(pasteOnlyCommand(ctx, preview).stderr).To(ContainSubstring("There is nothing to do"))
+		})
+
+		It("prints a command that adopts the Service of the file", func(ctx SpecContext) {
+			file := writeFile(kubectlInNamespace(ctx, "", "get", "deployment/web", "service/front", "--output=yaml"))
+			pasteOnlyCommand(ctx, plugin(ctx, "import", "--filename="+file, "--dry-run=server").stderr)
+			Expect(controlled(ctx)).To(Equal("front"))
+		})
+
+		It("fails if the left-out Service is named after the adoption", func(ctx SpecContext) {
+			succeeds(ctx, "import", "web", "--adopt", "--yes")
+			r := plugin(ctx, "import", "deployment/web", "service/front", "--adopt", "--yes")
+			Expect(r.stderr).To(ContainSubstring("keep the Service's manifest"))
+			Expect(r.code).To(Equal(1))
+			Expect(controlled(ctx)).To(Equal("web"))
+		})
+
+		It("can be repeated with a named Service that no Application can have", func(ctx SpecContext) {
+			mustKubectl(ctx, "create", "service", "externalname", "alias", "--external-name=a.example")
+			for range 2 {
+				succeeds(ctx, "import", "deployment/web", "service/alias", "--adopt", "--yes")
+			}
+			Expect(controlled(ctx)).To(BeEmpty())
+		})
 	})
 
 	It("leaves a Service to its managers while its Deployment cannot be adopted, and then adopts both", func(ctx SpecContext) {

@@ -5,9 +5,15 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// canInclude reports whether a Service can become a child of the Application. If not, it adds a note with the reason.
+// CanBeChild reports whether an Application can describe a Service.
+func CanBeChild(service *unstructured.Unstructured) bool {
+	kind, _, _ := unstructured.NestedString(service.Object, "spec", "type")
+	return kind != string(corev1.ServiceTypeExternalName)
+}
+
+// canInclude is like CanBeChild, and adds a note on a Service that is left out.
 func (c *converter) canInclude(service *unstructured.Unstructured) bool {
-	if kind, _, _ := unstructured.NestedString(service.Object, "spec", "type"); kind == string(corev1.ServiceTypeExternalName) {
+	if !CanBeChild(service) {
 		c.note("", "Service %s is not part of the Application, because it has the type ExternalName and selects no pods. "+
 			"Keep it and its manifest.", service.GetName())
 		return false
