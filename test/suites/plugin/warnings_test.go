@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"strings"
 
@@ -62,6 +63,19 @@ var _ = Describe("The plugin warns", func() {
 		givenSynced(ctx, "{image: 'a:1', expose: ClusterIP, servicePort: 80, port: 9090}")
 		Expect(succeeds(ctx, "status", "web", "--output=json")).NotTo(ContainSubstring("StaleTargetPort"))
 	})
+
+	DescribeTable("of a target that no known release declares", withControllers, func(ctx SpecContext, limit int, lastImage string, output OmegaMatcher) {
+		const proxied = "{image: '%s', revisionHistoryLimit: %d, port: 8080, expose: ClusterIP, service: {spec: {ports: [{port: 8080, targetPort: 4180}]}}}"
+		for _, image := range []string{"a:1", "a:2", lastImage} {
+			releaseWorkingRevision(ctx, fmt.Sprintf(proxied, image, limit))
+		}
+		Eventually(ctx, replicaSets).Should(HaveLen(limit + 1))
+		Expect(succeeds(ctx, "status", "web", "--output=json")).To(output)
+	},
+		Entry("if no earlier ReplicaSet remains", 0, "a:3", ContainSubstring("StaleTargetPort")),
+		Entry("but not after a return to an earlier image", 1, "a:1", Not(ContainSubstring("StaleTargetPort"))),
+		Entry("but not after the oldest ReplicaSet was deleted", 1, "a:3", Not(ContainSubstring("StaleTargetPort"))),
+	)
 
 	It("of a probe and another Service that keep a removed port, until both are corrected", withControllers, func(ctx SpecContext) {
 		const base, probe = "image: 'a:1', expose: ClusterIP, servicePort: 80, ", "livenessProbe: {tcpSocket: {port: 8080}}, "
