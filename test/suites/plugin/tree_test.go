@@ -32,6 +32,11 @@ $`))
 		))
 	})
 
+	It("counts a sidecar among a pod's containers, but no other init container", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'a:1', initContainers: [{name: setup, image: 'a:1'}, {name: proxy, image: 'b:1', restartPolicy: Always}]}")
+		Expect(succeeds(ctx, "tree", "web")).To(MatchRegexp(`Pod/web-\S+ +2/2 `))
+	})
+
 	It("shows all Applications if no name is given, as does the status command with --watch", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		Expect(succeeds(ctx, "tree")).To(ContainSubstring("\nApplication/web "))

@@ -61,13 +61,19 @@ func (r Reference) Among(releases ...*corev1.PodTemplateSpec) Reference {
 
 // Declared returns the ports of the containers and sidecars of some pods.
 func Declared(pods *corev1.PodTemplateSpec) (ports []corev1.ContainerPort) {
-	for i := range pods.Spec.Containers {
-		ports = append(ports, pods.Spec.Containers[i].Ports...)
-	}
-	for i := range pods.Spec.InitContainers {
-		if c := &pods.Spec.InitContainers[i]; ptr.Deref(c.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways {
-			ports = append(ports, c.Ports...)
-		}
+	for _, container := range RunningContainers(&pods.Spec) {
+		ports = append(ports, container.Ports...)
 	}
 	return ports
+}
+
+// RunningContainers returns the containers that run for a pod's whole life: the ordinary ones, and the sidecars among the init containers.
+func RunningContainers(pod *corev1.PodSpec) []corev1.Container {
+	running := slices.Clone(pod.Containers)
+	for _, container := range pod.InitContainers {
+		if ptr.Deref(container.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways {
+			running = append(running, container)
+		}
+	}
+	return running
 }
