@@ -198,6 +198,18 @@ var _ = Describe("The fields that kubectl rollout undo restores", withController
 	)
 })
 
+var _ = It("After the operator has undone kubectl rollout undo, status gives no all-clear until the next release", withControllers, func(ctx SpecContext) {
+	releaseWorkingRevision(ctx, "{image: 'a:1'}")
+	releaseWorkingRevision(ctx, "{image: 'a:1', args: [bad]}")
+	mustKubectl(ctx, "rollout", "undo", "deployment/web")
+	Eventually(eventsOf).WithContext(ctx).WithArguments(v1alpha1.ReasonRestored).ShouldNot(BeEmpty())
+	awaitRollout(ctx)
+	Expect(statusText(ctx)).NotTo(ContainSubstring("nothing to do"))
+
+	releaseWorkingRevision(ctx, "{image: 'a:1'}")
+	Eventually(ctx, statusText).Should(ContainSubstring("nothing to do"))
+})
+
 var _ = Describe("A controller that keeps rewriting a field", func() {
 	DescribeTable("stops blocking rollouts once the printed command has set conflictPolicy to Yield, if the field is",
 		func(ctx SpecContext, write func(ctx context.Context, round int)) {
