@@ -67,22 +67,20 @@ func withDifference(values []any, difference ownership.Difference) []any {
 		fields *fieldpath.Set
 	}{{outcome.KeyChanged, difference.Changed}, {outcome.KeyClaimed, difference.Missing}, {outcome.KeyReleased, difference.Extra}} {
 		if paths := fieldPaths(part.fields); len(paths) > 0 {
-			values = append(values, part.key, paths)
+			values = append(values, part.key, paths[:min(len(paths), maxLoggedFields)])
 		}
 	}
 	return values
 }
 
-// fieldPaths returns the paths of the first maxLoggedFields leaves of a set.
+// fieldPaths returns the paths of the leaves of a set.
 func fieldPaths(fields *fieldpath.Set) []string {
 	if fields.Empty() {
 		return nil
 	}
 	var paths []string
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
-		if len(paths) < maxLoggedFields {
-			paths = append(paths, path.String())
-		}
+		paths = append(paths, path.String())
 	})
 	return paths
 }
