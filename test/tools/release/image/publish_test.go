@@ -38,6 +38,7 @@ func TestPushWritesTheImageToARegistry(t *testing.T) {
 func TestPublishRunsItsStepsInOrderAndStopsAtAnError(t *testing.T) {
 	const (
 		build  = "make release VERSION=v1.2.3 IMAGE=registry.example/owner/name\n"
+		krew   = "make krew VERSION=v1.2.3 URL=https://github.com/Owner/Name/releases/download/v1.2.3 HOMEPAGE=https://github.com/Owner/Name PLATFORMS=\n"
 		push   = "make image-push VERSION=v1.2.3 IMAGE=registry.example/owner/name\n"
 		create = "gh release create v1.2.3 --repo=Owner/Name --verify-tag --prerelease=false "
 	)
@@ -50,11 +51,11 @@ func TestPublishRunsItsStepsInOrderAndStopsAtAnError(t *testing.T) {
 		title, setting, want string
 		published            bool
 	}{
-		{"the image has the repository's name in lower case", "FAILING=", build + push + create, true},
-		{"a release that exists gets the files", "EXISTS=yes", build + push + "gh release upload v1.2.3 --repo=Owner/Name --clobber dist/", true},
+		{"the image has the repository's name in lower case", "FAILING=", build + krew + push + create, true},
+		{"a release that exists gets the files", "EXISTS=yes", build + krew + push + "gh release upload v1.2.3 --repo=Owner/Name --clobber dist/", true},
 		{"a release candidate is a pre-release", "VERSION=v1.2.3-rc.1", "--prerelease=true", true},
 		{"a failed build stops the release", "FAILING=release", build, false},
-		{"a failed push stops the release", "FAILING=image-push", build + push, false},
+		{"a failed push stops the release", "FAILING=image-push", build + krew + push, false},
 		{"a version with other text is rejected", "VERSION=v1.2.3-a b", "use the form VERSION=", false},
 		{"a registry must be a host", "REGISTRY=registry", "use the form REGISTRY=", false},
 		{"a repository needs its owner", "REPOSITORY=name", "use the form REPOSITORY=", false},
