@@ -248,7 +248,7 @@ func rollBackAdoption(j *journey, serverSide string) {
 		j.Expect(live.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", image)))
 	}
 
-	manual, err := os.ReadFile("../../../deploy/docs/adopt.md")
+	manual, err := os.ReadFile("../../../deploy/docs/reference/adoption.md")
 	j.Expect(err).NotTo(HaveOccurred())
 	command := regexp.MustCompile(`(?m)^helm rollback .*`).FindString(string(manual))
 	rollback := action.NewRollback(j.release.config)

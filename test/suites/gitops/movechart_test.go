@@ -23,8 +23,9 @@ type chartMove struct {
 	// values is the release's values file, which stands in for the page's prod.yaml.
 	values string
 	folder string
-	// These are the shell blocks of the page's steps.
-	copyTemplate, compare, upgrade, adopt, release string
+	// These are the commands of the page's steps.
+	copyTemplate, compare, upgrade, release string
+	firstUpgrade, adopt                     manual.Command
 }
 
 func newChartMove(j *journey, values string) *chartMove {
@@ -45,8 +46,13 @@ func newChartMove(j *journey, values string) *chartMove {
 
 	scripts, err := manual.Scripts(helmPage, "## Steps")
 	j.Expect(err).NotTo(HaveOccurred())
-	j.Expect(scripts).To(HaveLen(5))
-	m.copyTemplate, m.compare, m.upgrade, m.adopt, m.release = scripts[0], scripts[1], scripts[2], scripts[3], scripts[4]
+	j.Expect(scripts).To(HaveLen(3))
+	m.copyTemplate, m.compare, m.release = scripts[0], scripts[1], scripts[2]
+	commands, err := manual.Commands(helmPage, "## Steps")
+	j.Expect(err).NotTo(HaveOccurred())
+	j.Expect(commands).To(HaveLen(2))
+	m.firstUpgrade, m.adopt = commands[0], commands[1]
+	m.upgrade = m.firstUpgrade.Script
 
 	install := "helm install shop chart --namespace shop --values prod.yaml"
 	if j.isClientSide {
@@ -75,6 +81,13 @@ func (m *chartMove) try(script string) (string, error) {
 func (m *chartMove) run(script string) {
 	m.t.Helper()
 	m.Expect(m.try(script)).Error().NotTo(HaveOccurred())
+}
+
+func (m *chartMove) runAsShown(command manual.Command) {
+	m.t.Helper()
+	output, err := m.try(command.Script)
+	m.Expect(err).NotTo(HaveOccurred())
+	m.Expect(command.Missing(output)).To(BeEmpty(), command.Script)
 }
 
 // refuses expects a script to fail with a message, and returns its output.
@@ -129,8 +142,12 @@ func (m *chartMove) handOver() {
 	policy, err := manual.Manifest(helmPage, "## Steps")
 	m.Expect(err).NotTo(HaveOccurred())
 	m.edit(m.values, func(values string) string { return values + policy })
-	output := m.refuses(m.upgrade, "kubectl annotate deployment/worker ")
-	m.run(strings.Join(regexp.MustCompile(`(?m)^kubectl .*`).FindAllString(output, -1), "\n"))
+	printedCommand := regexp.MustCompile(`(?m)^kubectl .*`)
+	ofSubchart := m.refuses(m.upgrade, "kubectl annotate")
+	m.Expect(m.firstUpgrade.Missing(strings.ReplaceAll(ofSubchart, m.namespace, "shop"))).To(BeEmpty())
+	m.run(printedCommand.FindString(ofSubchart))
+	ofChart := m.refuses(m.upgrade, "kubectl annotate deployment/worker ")
+	m.run(strings.Join(printedCommand.FindAllString(ofChart, -1), "\n"))
 	m.run(m.upgrade)
 }
 
@@ -139,7 +156,7 @@ func (m *chartMove) expectAsUntouchedChart() {
 	m.t.Helper()
 	plain := m.inNewNamespace("plain")
 	m.run("helm template shop chart-before --values prod.yaml | kubectl create --filename=- --namespace=" + plain.namespace)
-	for _, name := range []string{"web", "worker"} {
+	for _, name := range []string{"web", "worker", "cache"} {
 		got, want := &appsv1.Deployment{}, &appsv1.Deployment{}
 		m.Expect(m.env.Client.Get(m.t.Context(), client.ObjectKey{Namespace: m.namespace, Name: name}, got)).To(Succeed())
 		m.Expect(m.env.Client.Get(m.t.Context(), client.ObjectKey{Namespace: plain.namespace, Name: name}, want)).To(Succeed())
@@ -159,9 +176,8 @@ func (m *chartMove) rollBackBadRelease() {
 	commands, err := manual.Commands("deploy/docs/rollback.md", "## With Argo CD, Flux or Helm")
 	m.Expect(err).NotTo(HaveOccurred())
 	for _, command := range commands {
-		output, err := m.try(command.Script + " --namespace shop")
-		m.Expect(err).NotTo(HaveOccurred())
-		m.Expect(command.Missing(output)).To(BeEmpty(), command.Script)
+		command.Script += " --namespace shop"
+		m.runAsShown(command)
 	}
 	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", good)))
 	m.run(m.release)
@@ -182,13 +198,14 @@ func moveChart(j *journey, values string) {
 	m.refuses(m.upgrade+" --set applicationPolicy=Delete", "Deployment web is not adopted yet")
 	m.handOver()
 	m.Eventually(m.deployment).Should(HaveField("OwnerReferences", ContainElement(HaveField("Kind", "Application"))))
-	m.refuses(m.upgrade, "kubectl application adopt web")
-	m.run(m.adopt)
+	m.refuses(m.upgrade, "kubectl application adopt ")
+	m.runAsShown(m.adopt)
 	m.run(m.release)
 	m.expectSamePods()
 
-	j.t.Log("changing the tag, a limit, the variables and the ConfigMap")
+	j.t.Log("changing the tags, a limit, the variables and the ConfigMap")
 	m.edit(values, func(text string) string {
+		text = strings.Replace(text, "cache:\n", "cache:\n  tag: '2'\n", 1)
 		return strings.Replace(text, "memory: 512Mi\n", "", 1) + "image: {tag: '2'}\nmemory: 1Gi\nenv: {LEGACY: null}\nsettings: {region: south}\n"
 	})
 	m.run(m.release)
@@ -208,7 +225,7 @@ func moveChart(j *journey, values string) {
 	m.run(goBack)
 	m.Eventually(func() []string { return m.uids("appl") }).Should(BeEmpty())
 	m.expectSamePods()
-	m.run(m.upgrade + " --set applicationPolicy=,image.tag=3")
+	m.run(m.upgrade + " --set applicationPolicy=,cache.applicationPolicy=,image.tag=3")
 	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "shop:3")))
 }
 
@@ -227,7 +244,7 @@ func moveImportedChart(j *journey) {
 	m.run(m.upgrade + " --force-conflicts")
 	m.run("kubectl annotate service/web hpa/web --namespace shop helm.sh/resource-policy-")
 	m.handOver()
-	m.run(m.adopt)
+	m.runAsShown(m.adopt)
 	m.expectSamePods()
 	m.edit(m.values, func(text string) string { return text + "image: {tag: '2'}\n" })
 	m.run(m.release)
@@ -240,7 +257,7 @@ func cureFailedUpgrade(j *journey) {
 	m := newChartMove(j, "staging.yaml")
 	m.prepareChart()
 	m.handOver()
-	m.run(m.adopt)
+	m.runAsShown(m.adopt)
 
 	// The hook's invalid name fails the upgrade after its objects have been applied.
 	const hook = "{apiVersion: v1, kind: ConfigMap, metadata: {name: IN_VALID, annotations: {helm.sh/hook: post-upgrade}}}"

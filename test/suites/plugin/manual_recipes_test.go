@@ -20,13 +20,36 @@ const (
 	onCallRole    = "application-on-call"
 )
 
-// Each spec begins with shop:1.0 under the default policies. The suite e2e runs "Pause and undo", and gitops the rollback with Helm.
+// Each spec begins with shop:1.0 under the default policies, and runs under the sample Role for a person on call.
+// The suite e2e runs "Pause and undo", and gitops the rollback with Helm.
 var _ = Describe("The manual's recipe works as printed, up to the next release:", withControllers, func() {
 	var r *reader
 	BeforeEach(func(ctx SpecContext) {
 		bindSampleRole(ctx, onCallRole)
-		r = &reader{folder: GinkgoT().TempDir()}
+		r = &reader{folder: GinkgoT().TempDir(), flags: []string{"--as=" + onCallRole}}
 		r.release(ctx, "spec: {image: 'shop:1.0', replicas: 2}")
+	})
+
+	It("releasing with kubectl, and restarting", func(ctx SpecContext) {
+		r.follow(ctx, blocksOf("deploy/docs/release.md", "## By hand")[:2]...)
+		r.follow(ctx, blocksOf("deploy/docs/release.md", "## Restarting the pods")...)
+		r.expectLastingImage(ctx, "shop:1.1")
+	})
+
+	It("releasing with the plugin", func(ctx SpecContext) {
+		blocks := blocksOf("deploy/docs/release.md", "## By hand")
+		r.follow(ctx, blocks[0], blocks[2])
+		r.expectLastingImage(ctx, "shop:1.1")
+	})
+
+	It("changing the number and then the name of a port", func(ctx SpecContext) {
+		r.flags = nil // the Role cannot list EndpointSlices
+		r.release(ctx, "spec: {port: 8080, expose: ClusterIP}")
+		r.follow(ctx, blocksOf("deploy/docs/change-port.md", "## Change the number")...)
+		r.follow(ctx, blocksOf("deploy/docs/change-port.md", "## Change the name")...)
+		r.expectLastingImage(ctx, "shop:1.1")
+		Expect(portsOf(ctx)).To(Equal("app 8080 TCP"))
+		awaitEndpoints(ctx, 9090)
 	})
 
 	Context("after a hotfix,", func() {
@@ -134,10 +157,12 @@ func blocksOf(page, heading string) []manual.Block {
 	return blocks
 }
 
-// reader follows the manual under the sample Role for a person on call, in a folder that has the Application's file, app.yaml.
+// reader follows the manual in a folder that has the Application's file, app.yaml.
 type reader struct {
 	folder string
-	file   struct {
+	// flags are added to each kubectl command.
+	flags []string
+	file  struct {
 		Spec map[string]json.RawMessage `json:"spec"`
 	}
 }
@@ -150,7 +175,7 @@ func (r *reader) follow(ctx context.Context, blocks ...manual.Block) {
 			r.edit(block.YAML)
 		}
 		for _, command := range block.Commands {
-			expectShownOutput(ctx, r.folder, command, "--as="+onCallRole)
+			expectShownOutput(ctx, r.folder, command, r.flags...)
 		}
 	}
 }
@@ -166,7 +191,7 @@ func (r *reader) edit(fields string) {
 
 func (r *reader) run(ctx context.Context, script string) {
 	GinkgoHelper()
-	expectShownOutput(ctx, r.folder, manual.Command{Script: script}, "--as="+onCallRole)
+	expectShownOutput(ctx, r.folder, manual.Command{Script: script}, r.flags...)
 }
 
 func (r *reader) release(ctx context.Context, fields string) {

@@ -161,6 +161,12 @@ var _ = DescribeTable("A kustomize repository moves over by the manual, and its 
 		r.edit(checkout+"staging/kustomization.yaml", `newTag: "1"`, `newTag: "2"`, "64Mi", "96Mi")
 		r.edit(checkout+"prod/kustomization.yaml", `newTag: "1"`, `newTag: "2"`, "512Mi", "1Gi", "value: warn", "value: error")
 	}
+	r.edit("../old/base/deployment.yaml",
+		"{cpu: 10m}", "{cpu: 10m}, limits: {cpu: 750m}",
+		"value: info}\n", "value: info}\n        - {name: ADDED, value: later}\n")
+	r.edit("base/app.yaml",
+		"  resources:\n", "  resources:\n    limits: {cpu: 750m}\n",
+		"value: info\n", "value: info\n  - {name: ADDED, value: later}\n")
 	for _, o := range overlays {
 		r.run(ctx, o, r.apply+"\nkubectl application wait -k prod --stable-for=0")
 
@@ -168,7 +174,7 @@ var _ = DescribeTable("A kustomize repository moves over by the manual, and its 
 		const specs = ` --output='go-template={{range .items}}{{template "object" .}}{{else}}{{template "object" .}}{{end}}` +
 			`{{define "object"}}{{println .metadata.name .metadata.labels.stage .spec}}{{end}}'`
 		running := r.run(ctx, o, "kubectl get -k ../old/prod"+specs).stdout
-		Expect(running).To(And(ContainSubstring("web:2"), ContainSubstring("west")))
+		Expect(running).To(And(ContainSubstring("web:2"), ContainSubstring("west"), ContainSubstring("ADDED")))
 		Expect(r.run(ctx, o, "kubectl replace -k ../old/prod --dry-run=server"+specs).stdout).To(Equal(running))
 	}
 },
