@@ -390,3 +390,18 @@ func TestUnownedGracePeriodIsNotClaimed(t *testing.T) {
 		}
 	}
 }
+
+// The API server reports conflicts before it validates anything, so the causes cannot be about such an apply.
+func TestApplyWithAConflictIsNotDiagnosed(t *testing.T) {
+	s := newServer(t)
+	s.apply("other", podSpec("nginx:2", "", ""))
+	causes := []metav1.StatusCause{{Field: "spec.template.spec.containers[0].image"}}
+
+	found, complete, err := planner.Diagnose(intent(t, podSpec("nginx:1", "", "")), s.live(), causes, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(found) > 0 || complete {
+		t.Errorf("got the exclusions %v and complete=%t, want none and false", found, complete)
+	}
+}
