@@ -40,7 +40,7 @@ func TestTargetDuringRolloutNeverReachesAnotherPortOfTheOldPods(t *testing.T) {
 			old: named, next: "{name: a, containerPort: 3}", live: "a", desired: "3", want: "a", hasNewPod: true,
 		},
 	} {
-		r := rollout{old: &Pods{ports: listOf[corev1.ContainerPort](t, c.old)}, next: &Pods{ports: listOf[corev1.ContainerPort](t, c.next)}, hasNewPod: c.hasNewPod}
+		r := rollout{oldPods: &Pods{ports: listOf[corev1.ContainerPort](t, c.old)}, newPods: &Pods{ports: listOf[corev1.ContainerPort](t, c.next)}, hasNewPod: c.hasNewPod}
 		if got := r.target(intstr.Parse(c.live), intstr.Parse(c.desired), corev1.ProtocolTCP); got.String() != c.want {
 			t.Errorf("%s: got %s, want %s", name, got.String(), c.want)
 		}

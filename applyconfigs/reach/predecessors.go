@@ -7,18 +7,18 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// predecessors returns, for the ports of the next Service, the target that serves their clients now: that of the live port
+// predecessors returns, for the ports of the desired Service, the target that serves their clients now: that of the live port
 // with the same key, or else that of the live port which they replace. A port that is only added has no entry.
 //
 // A port replaces a removed one of the same name. Only the main port can change both its number and its name: pairing
 // other ports would send the clients of a new port to an unrelated one.
-func (r rollout) predecessors(live, next *corev1.Service) map[servicePort]intstr.IntOrString {
+func (r rollout) predecessors(live, desiredService *corev1.Service) map[servicePort]intstr.IntOrString {
 	targets, desired := map[servicePort]intstr.IntOrString{}, map[servicePort]bool{}
 	for _, port := range live.Spec.Ports {
 		targets[keyOf(port)] = targetOf(port)
 	}
 	var added []corev1.ServicePort
-	for _, port := range next.Spec.Ports {
+	for _, port := range desiredService.Spec.Ports {
 		desired[keyOf(port)] = true
 		if _, exists := targets[keyOf(port)]; !exists {
 			added = append(added, port)
@@ -27,12 +27,12 @@ func (r rollout) predecessors(live, next *corev1.Service) map[servicePort]intstr
 	if len(added) == 0 {
 		return targets
 	}
-	own := withoutPorts(live, foreignPorts(live, next)).Ports
+	own := withoutPorts(live, foreignPorts(live, desiredService)).Ports
 	removed := slices.DeleteFunc(slices.Clone(own), func(port corev1.ServicePort) bool { return desired[keyOf(port)] })
 	for _, replaces := range []func(port, former corev1.ServicePort) bool{
 		func(port, former corev1.ServicePort) bool { return port.Name == former.Name },
 		func(port, former corev1.ServicePort) bool {
-			return isMain(port, next.Spec.Ports, r.next) && isMain(former, own, r.old)
+			return isMain(port, desiredService.Spec.Ports, r.newPods) && isMain(former, own, r.oldPods)
 		},
 	} {
 		for _, port := range added {
@@ -53,10 +53,10 @@ func (r rollout) predecessors(live, next *corev1.Service) map[servicePort]intstr
 // resolved to its number, whose meaning does not depend on knowing the old pods after a restart.
 func (r rollout) replacedTarget(former, port corev1.ServicePort) intstr.IntOrString {
 	target := targetOf(former)
-	if r.old == nil || target == port.TargetPort {
+	if r.oldPods == nil || target == port.TargetPort {
 		return target
 	}
-	if number := r.old.number(target, keyOf(former).protocol); number != 0 {
+	if number := r.oldPods.number(target, keyOf(former).protocol); number != 0 {
 		return intstr.FromInt32(number)
 	}
 	return target

@@ -14,8 +14,8 @@ func TestNewPortInheritsOnlyTheTargetOfThePortThatItReplaces(t *testing.T) {
 		http    = "{name: http, port: 9090, targetPort: http}"
 	)
 	r := rollout{
-		old:  &Pods{ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8080}}},
-		next: &Pods{ports: []corev1.ContainerPort{{Name: "http", ContainerPort: 9090}}},
+		oldPods: &Pods{ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8080}}},
+		newPods: &Pods{ports: []corev1.ContainerPort{{Name: "http", ContainerPort: 9090}}},
 	}
 	service := func(ports string) *corev1.Service {
 		s := &corev1.Service{}
