@@ -49,7 +49,7 @@ func DropShared(intent *ownership.Intent, live ownership.Object, selected func(m
 	if err != nil {
 		return nil, err
 	}
-	claims := reduce(candidates, intent.Fields().Union(owned), owned.Has, values)
+	claims := releasableClaims(candidates, intent.Fields().Union(owned), owned.Has, values)
 	if len(claims) == 0 {
 		return live, nil
 	}

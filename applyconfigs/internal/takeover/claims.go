@@ -14,6 +14,17 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
+// A claim is a manager's ownership of a field. Example: someone has added a probe with kubectl edit, and the intent now
+// has the same httpGet. kubectl also owns the defaults that the API server has filled in:
+//
+//	field of the probe   live       desired    kubectl's claim
+//	httpGet.path         /healthz   /healthz   ends: the values match
+//	httpGet.port         80         80         ends: the values match
+//	httpGet.scheme       HTTP       -          ends: a default beside a match
+//	httpGet itself                             ends: kubectl keeps nothing in it
+//	periodSeconds        7          -          stays: kubectl has chosen the value
+//	the probe itself                           stays: kubectl keeps periodSeconds in it
+
 // Claims returns the entries of the selected managers, reduced to those of the given fields whose desired and live
 // values are equal. The intent must include its conflicting fields, or they could pass for defaults.
 //
@@ -39,25 +50,30 @@ func Claims(
 	matches := func(path fieldpath.Path) bool {
 		return fields.Has(path) && intent.Fields().Has(path) && !managedfields.Holds(difference.Changed, path)
 	}
-	return reduce(candidates, intent.Fields(), matches, values), nil
+	return releasableClaims(candidates, intent.Fields(), matches, values), nil
 }
 
 // candidatesFor returns the entries of the selected managers that own one of the fields.
 func candidatesFor(live metav1.Object, self managedfields.Manager, selected func(managedfields.Manager) bool, fields *fieldpath.Set) managedfields.Entries {
 	return managedfields.Recorded(live).Filter(func(e managedfields.Entry) bool {
-		return e.Manager != self && e.Manager != planner.HandoverManager(self) && (e.Subresource == "status") == (self.Subresource == "status") &&
-			selected(e.Manager) && !e.Fields.Leaves().Intersection(fields).Empty()
+		if e.Manager == self || e.Manager == planner.HandoverManager(self) {
+			return false
+		}
+		isSameSideOfStatus := (e.Subresource == "status") == (self.Subresource == "status")
+		return isSameSideOfStatus && selected(e.Manager) && !e.Fields.Leaves().Intersection(fields).Empty()
 	})
 }
 
-// reduce returns the entries with only the fields that match, and the defaults, keys and parents that go with them. The
+// releasableClaims returns the entries with only the fields that match, and the defaults, keys and parents that go with them. The
 // argument desired has all the fields that the applier wants to set, including those that conflict.
-func reduce(
+func releasableClaims(
 	candidates managedfields.Entries, desired *fieldpath.Set, matches func(fieldpath.Path) bool, values serverdefault.Object,
 ) managedfields.Entries {
 	var claims managedfields.Entries
 	for _, entry := range candidates {
-		entry.Fields = releasedFields(entry.Fields, desired, matches, values)
+		matching := matchingLeaves(entry.Fields, matches)
+		kept := leavesToKeep(entry.Fields, matching, desired, values)
+		entry.Fields = withoutKept(entry.Fields, kept)
 		if !entry.Fields.Empty() {
 			claims = append(claims, entry)
 		}
@@ -65,46 +81,64 @@ func reduce(
 	return claims
 }
 
-// releasedFields implements reduce for the fields of one manager.
-func releasedFields(owned, desired *fieldpath.Set, matches func(fieldpath.Path) bool, values serverdefault.Object) *fieldpath.Set {
+// matchingLeaves returns the owned values that match: httpGet.path and httpGet.port.
+func matchingLeaves(owned *fieldpath.Set, matches func(fieldpath.Path) bool) *fieldpath.Set {
 	matching := fieldpath.NewSet()
 	for path := range owned.Leaves().All() {
 		if matches(path) {
 			matching.Insert(path.Copy())
 		}
 	}
+	return matching
+}
 
+// keptLeaves are the values on which a manager keeps its claim.
+type keptLeaves struct {
+	// withParents also keep the claims on the structs and list items around them, as periodSeconds does for the probe.
+	withParents *fieldpath.Set
+	// alone may have been chosen by the API server, such as a nodePort. The value stays protected, but does not keep a port
+	// or container that leaves the intent.
+	alone *fieldpath.Set
+}
+
+// leavesToKeep returns the owned values that neither match, nor are a list key or default that goes with a match.
+func leavesToKeep(owned, matching, desired *fieldpath.Set, values serverdefault.Object) keptLeaves {
 	// If only a list key matches, a default such as emptyDir was the manager's own choice.
-	isBesideMatch := func(path fieldpath.Path) bool {
+	isUndesiredBesideMatch := func(path fieldpath.Path) bool {
 		siblings := managedfields.LeavesWithin(matching, path[:len(path)-1])
 		return !managedfields.Holds(desired, path) && slices.ContainsFunc(siblings, func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
 	}
-	keptWithParents, keptAlone := fieldpath.NewSet(), fieldpath.NewSet()
+
+	kept := keptLeaves{withParents: fieldpath.NewSet(), alone: fieldpath.NewSet()}
 	for path := range owned.Leaves().Difference(matching).All() {
 		if ownership.IsKey(path) && managedfields.Holds(matching, path[:len(path)-1]) {
 			continue // the intent may omit a key that has a default, such as the protocol of a port
 		}
-		if isDefaultInPart(values, path) && isBesideMatch(path) {
-			continue // the default is released, so that it leaves with the fields around it
+		if isDefaultInPart(values, path) && isUndesiredBesideMatch(path) {
+			continue // httpGet.scheme has to leave the object with the fields around it
 		}
-		if values.MayBeChosen(path) && isBesideMatch(path) {
-			keptAlone.Insert(path.Copy()) // the value is protected, but does not keep a port or container that leaves the intent
+		if values.MayBeChosen(path) && isUndesiredBesideMatch(path) {
+			kept.alone.Insert(path.Copy())
 			continue
 		}
-		keptWithParents.Insert(path.Copy())
+		kept.withParents.Insert(path.Copy())
 	}
+	return kept
+}
 
-	released := fieldpath.NewSet()
-	for path := range owned.Difference(keptAlone).All() {
+// withoutKept returns the owned fields whose claims end: httpGet and everything in it.
+func withoutKept(owned *fieldpath.Set, kept keptLeaves) *fieldpath.Set {
+	ending := fieldpath.NewSet()
+	for path := range owned.Difference(kept.alone).All() {
 		part := path
 		if ownership.IsKey(path) {
-			part = path[:len(path)-1]
+			part = path[:len(path)-1] // the claim on a key lasts as long as that on its item
 		}
-		if !managedfields.Holds(keptWithParents, part) {
-			released.Insert(path.Copy())
+		if !managedfields.Holds(kept.withParents, part) {
+			ending.Insert(path.Copy())
 		}
 	}
-	return released
+	return ending
 }
 
 // isDefaultInPart reports whether a field has a default that belongs to the fields beside it. A default at the top of a
