@@ -16,7 +16,7 @@ import (
 //
 // Deprecated: Use ssa.Applier.Migrate.
 func Fold(live ownership.Object, managers sets.Set[string]) ([]byte, error) {
-	entries, err := takeover.Fold(live, sets.List(managers), Operator)
+	entries, err := takeover.MergeUpdateEntries(live, sets.List(managers), Operator)
 	if entries == nil {
 		return nil, err
 	}

@@ -64,8 +64,8 @@ func candidatesFor(live metav1.Object, self managedfields.Manager, selected func
 	})
 }
 
-// releasableClaims returns the entries with only the fields that match, and the defaults, keys and parents that go with them. The
-// argument desired has all the fields that the applier wants to set, including those that conflict.
+// releasableClaims returns the entries with only the fields that match, and the defaults, keys and parents that go with
+// them. The argument desired has all the fields that the applier wants to set, including those that conflict.
 func releasableClaims(
 	candidates managedfields.Entries, desired *fieldpath.Set, matches func(fieldpath.Path) bool, values serverdefault.Object,
 ) managedfields.Entries {

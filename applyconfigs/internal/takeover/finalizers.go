@@ -12,9 +12,10 @@ import (
 
 var finalizersPath = fieldpath.MakePathOrDie("metadata", "finalizers")
 
-// FoldExceptFinalizers is like [Fold], but a finalizer that the desired fields lack stays in its entry. By default, all controllers of a
-// binary write under one name, so another one may still need it. An entry with nothing else is not folded again.
-func FoldExceptFinalizers(live metav1.Object, names []string, into managedfields.Manager, desired *fieldpath.Set) ([]metav1.ManagedFieldsEntry, error) {
+// MergeExceptFinalizers is like [MergeUpdateEntries], but a finalizer that the desired fields lack stays in its entry. By
+// default, all controllers of a binary write under one name, so another one may still need it. An entry with nothing else is
+// not folded again.
+func MergeExceptFinalizers(live metav1.Object, names []string, into managedfields.Manager, desired *fieldpath.Set) ([]metav1.ManagedFieldsEntry, error) {
 	isFormer := formerEntry(names, into)
 	if len(names) == 0 || !slices.ContainsFunc(live.GetManagedFields(), isFormer) {
 		return nil, nil
@@ -32,11 +33,11 @@ func FoldExceptFinalizers(live metav1.Object, names []string, into managedfields
 		}
 		staying, rest.ManagedFields = append(staying, stays...), append(rest.ManagedFields, moves...)
 	}
-	folded, err := Fold(rest, names, into)
-	if folded == nil {
+	merged, err := MergeUpdateEntries(rest, names, into)
+	if merged == nil {
 		return nil, err
 	}
-	return append(folded, staying...), nil
+	return append(merged, staying...), nil
 }
 
 // splitFinalizers divides an entry into the finalizers that the desired fields lack, and the rest. Each result has at most one item.

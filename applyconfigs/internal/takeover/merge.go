@@ -13,14 +13,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Fold returns the managedFields of an object with the Update entries of the named managers merged into the entry of an
-// applier. Only entries of the applier's subresource count. The result is nil if there are none.
+// MergeUpdateEntries returns the managedFields of an object with the Update entries of the named managers merged into the
+// entry of an applier. Only entries of the applier's subresource count. The result is nil if there are none.
 //
 // Image pull policies are left unowned, as they are when an apply creates a workload. A client that creates one by
 // other means owns the default policy, which depends on the image tag at that time. If the applier inherited the field,
 // its next apply would release it, and a different default could restart all pods. The API server sets other defaults to
 // the same values again, and keeps allocated values such as a clusterIP or nodePort.
-func Fold(live metav1.Object, names []string, into managedfields.Manager) ([]metav1.ManagedFieldsEntry, error) {
+func MergeUpdateEntries(live metav1.Object, names []string, into managedfields.Manager) ([]metav1.ManagedFieldsEntry, error) {
 	isFormer := formerEntry(names, into)
 	if len(names) == 0 || !slices.ContainsFunc(live.GetManagedFields(), isFormer) {
 		return nil, nil
