@@ -13,58 +13,99 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
+// A manager has applied an empty value, and the live object does not show it. Either the value was omitted when the object
+// was encoded, and another apply would change nothing, or the value has to be applied again:
+//
+//	desired value          Go type           built-in kind   custom resource
+//	value: ""              string            omitted         omitted
+//	storageClassName: ""   *string           omitted (1)     omitted (1)
+//	hostNetwork: false     bool              omitted         changed
+//	args: []               atomic list       omitted         changed
+//	env: []                list with keys    omitted         omitted (2)
+//	emptyDir: {}           *struct           changed         changed
+//
+// (1) Changed after AfterNulls, if the Go type is known.
+// (2) Changed if the live object is unstructured, because it would show the list.
+
 // AfterNulls returns a copy of the intent for a manager that may have applied nulls before. It affects an owned
 // optional string, such as storageClassName, whose desired value is "" and that the live object lacks. After this call,
 // the field counts as changed. Otherwise it counts as up to date, because the API server may have dropped the "", as it
 // does with the fields of a disabled feature.
+//
+// For example, a manager has applied storageClassName: null, and now wants "". It already owns the field, so
+// intent.Compare(live) finds no change, whereas intent.AfterNulls().Compare(live) does.
 func (i *Intent) AfterNulls() *Intent {
 	after := *i
 	after.kind.afterNulls = true
 	return &after
 }
 
-// omitted returns the candidates whose null or empty value changes the merged object, but not the stored one. The API
-// server stores neither args: [] nor value: "", but it does store emptyDir: {} and storageClassName: "". The argument
-// object is the typed value of live.
-func (i *Intent) omitted(candidates *fieldpath.Set, live Object, object, merged *typed.TypedValue) *fieldpath.Set {
-	omitted, empty := fieldpath.NewSet(), i.fieldsWith(candidates, IsEmpty)
-	if !i.kind.afterNulls && !empty.Empty() {
-		content := object.AsValue().Unstructured()
-		empty.Iterate(func(path fieldpath.Path) {
-			if ValueAt(i.content(), path) == "" && !hasField(content, path) {
-				omitted.Insert(path.Copy())
-			}
-		})
-	}
-	empty = empty.Difference(omitted)
-	if empty.Empty() {
+// omitted returns the candidates whose null or empty value changes the merged object, but not the stored one. A candidate
+// is a field that the manager owns, or an empty list with keys. typedLive is the typed value of live, and merged is
+// typedLive with the intent applied.
+func (i *Intent) omitted(candidates *fieldpath.Set, live Object, typedLive, merged *typed.TypedValue) *fieldpath.Set {
+	empty := i.fieldsWith(candidates, IsEmpty)
+	omitted := i.droppedStrings(empty, typedLive)
+	undecided := empty.Difference(omitted)
+	if undecided.Empty() {
 		return omitted
 	}
-	stored, exact, err := i.kind.stored(merged, live)
+
+	// Encode the merged object to see which empty values survive: emptyDir: {} does, and args: [] does not.
+	stored, isExact, err := i.kind.stored(merged, live)
 	if err != nil {
 		return omitted // the API server rejects the apply
 	}
-	comparison, err := object.Compare(stored)
+	comparison, err := typedLive.Compare(stored)
 	if err != nil {
 		return omitted
 	}
-	differing := comparison.Added.Union(comparison.Modified).Union(comparison.Removed)
-	empty.Difference(differing).Iterate(func(path fieldpath.Path) {
-		parent := path[:len(path)-1]
-		switch {
-		case differing.Has(parent) && IsEmpty(Omit(ValueAt(i.content(), parent), IsEmpty)):
-			// The field is the only trace of an empty struct that the apply would add.
-		case exact, !i.fields.Has(path), ValueAt(i.content(), path) == "":
+	storedChanges := comparison.Added.Union(comparison.Modified).Union(comparison.Removed)
+
+	undecided.Difference(storedChanges).Iterate(func(path fieldpath.Path) {
+		if i.addsEmptyStruct(path[:len(path)-1], storedChanges) {
+			return // the field is the only trace of that struct, so it has to count as changed
+		}
+		if isExact || i.isOmittedInCustomResource(path) {
 			omitted.Insert(path.Copy())
 		}
 	})
 	return omitted
 }
 
+// droppedStrings returns the empty fields that are desired as "" and that the live object lacks. It returns none after
+// AfterNulls, because the manager may then have applied a null instead.
+func (i *Intent) droppedStrings(empty *fieldpath.Set, typedLive *typed.TypedValue) *fieldpath.Set {
+	dropped := fieldpath.NewSet()
+	if i.kind.afterNulls || empty.Empty() {
+		return dropped
+	}
+	liveContent := typedLive.AsValue().Unstructured()
+	empty.Iterate(func(path fieldpath.Path) {
+		if ValueAt(i.content(), path) == "" && !hasField(liveContent, path) {
+			dropped.Insert(path.Copy())
+		}
+	})
+	return dropped
+}
+
+// addsEmptyStruct reports whether the apply adds a struct that has only empty values. For example,
+// securityContext: {sysctls: []} is stored as securityContext: {}.
+func (i *Intent) addsEmptyStruct(path fieldpath.Path, storedChanges *fieldpath.Set) bool {
+	return storedChanges.Has(path) && IsEmpty(Omit(ValueAt(i.content(), path), IsEmpty))
+}
+
+// isOmittedInCustomResource reports whether an empty value that a Go type hides counts as omitted, although the API server
+// may store it. That holds only for value: "" and env: [].
+func (i *Intent) isOmittedInCustomResource(path fieldpath.Path) bool {
+	isListWithKeys := !i.fields.Has(path) // a field set has the items of such a list, but not the list itself
+	return isListWithKeys || ValueAt(i.content(), path) == ""
+}
+
 // stored returns a merged object as a client would read it back, in the same Go type as live but without defaults. The
 // result is exact only for built-in kinds: the Go type of a custom resource may hide an empty value that the API server
 // stores.
-func (k kind) stored(merged *typed.TypedValue, live Object) (stored *typed.TypedValue, exact bool, err error) {
+func (k kind) stored(merged *typed.TypedValue, live Object) (stored *typed.TypedValue, isExact bool, err error) {
 	content, _ := merged.AsValue().Unstructured().(map[string]any)
 	goType := reflect.TypeOf(live).Elem()
 	if _, isUnstructured := live.(*unstructured.Unstructured); isUnstructured {
