@@ -10,12 +10,26 @@ import (
 )
 
 // Exclusion is a part of the live object that is incompatible with the intent, and that an apply would not remove because the manager is
-// not its sole owner. An example is rollingUpdate in a Deployment whose strategy becomes Recreate.
+// not its sole owner.
+//
+// These examples show each origin of an exclusion. Another manager owns the fields in the last column.
+//
+//	origin                              desired           obstacle          conflicts
+//	rule: the type becomes Recreate     strategy.type     rollingUpdate     rollingUpdate.maxSurge
+//	rule: two ports have one name       port 8080         port 9090         the name of port 9090 (conflictPath)
+//	rule: a probe loses its handler     -                 livenessProbe     livenessProbe.periodSeconds
+//	Diagnose: a duplicate port name     name of port 81   name of port 80   the name of port 80
+//	Diagnose: a request above a limit   requests.memory   requests.memory   limits.memory
+//	ReportedConflicts                   -                 -                 the field that the API server has named
+//
+// An exclusion with conflicts blocks the plan, or the plan yields its desired fields. Without conflicts, the plan claims
+// the obstacle, so that the apply removes it.
 type Exclusion struct {
 	// desired are the fields or items of the intent that cannot coexist with the live field, if any. Exclusions may share
 	// this slice, which keeps memory linear.
 	desired []fieldpath.Path
-	// obstacle is the live field or item that is incompatible with the intent, and has to be removed first.
+	// obstacle is the live field or item that is incompatible with the intent, and has to be removed first. For a
+	// rejected value, only the conflicts name the live fields, and the first desired field stands in as the obstacle.
 	obstacle fieldpath.Path
 	// conflictPath is the path to report if another manager owns that path. Otherwise all owned fields of the incompatible
 	// live part are reported.
@@ -47,14 +61,16 @@ func (s *state) exclusions(intent *ownership.Intent, merged *ownership.Merged) [
 	for _, rule := range s.rules {
 		found = append(found, rule.exclusions(merged, intent.Fields(), s.self)...)
 	}
-	against := fieldpath.NewSet()
+
+	// An incomplete struct that also excludes a desired field counts once.
+	excludesDesired := fieldpath.NewSet()
 	for _, e := range found {
 		if len(e.desired) > 0 {
-			against.Insert(e.obstacle)
+			excludesDesired.Insert(e.obstacle)
 		}
 	}
-	// An incomplete struct that also excludes a desired field counts once.
-	found = slices.DeleteFunc(found, func(e Exclusion) bool { return len(e.desired) == 0 && against.Has(e.obstacle) })
+	found = slices.DeleteFunc(found, func(e Exclusion) bool { return len(e.desired) == 0 && excludesDesired.Has(e.obstacle) })
+
 	for i := range found {
 		found[i].conflicts = s.obstacleConflicts(merged.Owners(), &found[i])
 	}
@@ -64,7 +80,7 @@ func (s *state) exclusions(intent *ownership.Intent, merged *ownership.Merged) [
 
 // obstacleConflicts returns the fields of an exclusion that other managers own.
 func (s *state) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []ownership.Conflict {
-	var exact, within []ownership.Conflict
+	var atConflictPath, withinObstacle []ownership.Conflict
 	place := e.primaryPath()
 	against := place.String()
 	for _, entry := range owners {
@@ -77,37 +93,43 @@ func (s *state) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []
 			return conflict
 		}
 		if entry.Fields.Has(e.conflictPath) {
-			exact = append(exact, newConflict(e.conflictPath))
+			atConflictPath = append(atConflictPath, newConflict(e.conflictPath))
 		}
 		for _, path := range managedfields.LeavesWithin(entry.Fields, e.obstacle) {
-			within = append(within, newConflict(path))
+			withinObstacle = append(withinObstacle, newConflict(path))
 		}
 	}
-	if len(exact) > 0 {
-		return exact
+	if len(atConflictPath) > 0 {
+		return atConflictPath
 	}
-	return within
+	return withinObstacle
 }
 
 // withoutExcluded returns the intent without the fields that are incompatible with live fields of other managers. If
 // this manager owns a part of such a live field, that part keeps its live value, so that the whole stays valid.
 func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
 	exclusions = slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool { return len(e.conflicts) == 0 })
-	obstacle, drop := pathsOf(exclusions)
+	obstacles, excluded := pathsOf(exclusions)
 	if len(s.rules) == 0 { // the rules of a kind know which parts are valid without a field
-		drop = s.wholeNewParts(drop)
+		excluded = s.wholeNewParts(excluded)
 	}
-	kept, own := fieldpath.NewSet(), OwnValues(s.managed, s.self)
-	obstacle.Union(drop).Iterate(func(place fieldpath.Path) {
+
+	own := OwnValues(s.managed, s.self)
+	keptLive := fieldpath.NewSet()
+	obstacles.Union(excluded).Iterate(func(place fieldpath.Path) {
 		for _, path := range managedfields.LeavesWithin(own, place) {
-			kept.Insert(path)
+			keptLive.Insert(path)
 		}
 	})
-	rest, err := intent.WithoutFields(drop)
-	if err != nil || kept.Empty() {
-		return rest, err
+
+	rest, err := intent.WithoutFields(excluded)
+	if err != nil {
+		return nil, err
 	}
-	return rest.WithLive(s.live, kept)
+	if keptLive.Empty() {
+		return rest, nil
+	}
+	return rest.WithLive(s.live, keptLive)
 }
 
 // wholeNewParts replaces each field by the list item, or else the struct, that the apply would add along with it. No live value
@@ -115,41 +137,64 @@ func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion
 func (s *state) wholeNewParts(fields *fieldpath.Set) *fieldpath.Set {
 	parts := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {
-		last := 0
-		for last < len(path)-1 && s.value(path[:last+1]) != nil {
-			last++
-		}
-		last += max(0, slices.IndexFunc(path[last:], func(e fieldpath.PathElement) bool { return e.FieldName == nil }))
-		parts.Insert(path[:last+1].Copy())
+		parts.Insert(s.newPartAround(path).Copy())
 	})
 	return parts
 }
 
-// unownedExclusions returns the incompatible live fields that have no owner, and the desired fields that they exclude.
+// newPartAround returns the outermost new list item on a path, or else the outermost new struct, or else the path itself:
+//
+//	path                   the live object lacks   result
+//	ports[port=81].name    ports                   ports[port=81]
+//	tls.secret.name        tls                     tls
+//	tls.secret.name        only name, or nothing   tls.secret.name
+func (s *state) newPartAround(path fieldpath.Path) fieldpath.Path {
+	firstNew := 0
+	for firstNew < len(path)-1 && s.value(path[:firstNew+1]) != nil {
+		firstNew++
+	}
+	for n := firstNew; n < len(path); n++ {
+		if isListItem := path[n].FieldName == nil; isListItem {
+			return path[:n+1]
+		}
+	}
+	return path[:firstNew+1]
+}
+
+// unownedExclusions returns the obstacles that no other manager owns, and the desired fields that they exclude.
 func unownedExclusions(intent *ownership.Intent, exclusions []Exclusion) *fieldpath.Set {
-	obstacle, desired := pathsOf(slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
-		isDesired := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
+	isStillDesired := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
+	unowned := slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
 		if len(e.conflicts) > 0 {
 			return true
 		}
-		return len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isDesired)
-	}))
-	return obstacle.Union(desired)
+		// An obstacle may stay if all the fields that it excludes have been yielded.
+		return len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isStillDesired)
+	})
+	obstacles, desired := pathsOf(unowned)
+	return obstacles.Union(desired)
 }
 
-// pathsOf returns the incompatible live fields, and the desired fields that they exclude.
-func pathsOf(exclusions []Exclusion) (obstacle, desired *fieldpath.Set) {
-	obstacle, desired = fieldpath.NewSet(), fieldpath.NewSet()
-	known := map[*fieldpath.Path]bool{} // slices that exclusions share
+// pathsOf returns the obstacles, and the desired fields that they exclude.
+func pathsOf(exclusions []Exclusion) (obstacles, desired *fieldpath.Set) {
+	obstacles, desired = fieldpath.NewSet(), fieldpath.NewSet()
+	seenSlices := map[*fieldpath.Path]bool{}
 	for _, e := range exclusions {
-		obstacle.Insert(e.obstacle)
-		if len(e.desired) == 0 || known[&e.desired[0]] {
+		obstacles.Insert(e.obstacle)
+		if len(e.desired) == 0 {
 			continue
 		}
-		known[&e.desired[0]] = true
+
+		// Many exclusions may share one long slice, and reading it for each would take quadratic time. A slice cannot be a
+		// map key, so the address of its first element identifies it.
+		sliceID := &e.desired[0]
+		if seenSlices[sliceID] {
+			continue
+		}
+		seenSlices[sliceID] = true
 		for _, path := range e.desired {
 			desired.Insert(path)
 		}
 	}
-	return obstacle, desired
+	return obstacles, desired
 }
