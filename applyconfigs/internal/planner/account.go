@@ -10,19 +10,32 @@ import (
 // The API server copies serviceAccountName and the deprecated serviceAccount to each other, and the copy has no owner.
 // A field that an apply removes is therefore restored from its copy. If both are set, serviceAccountName wins.
 // See https://github.com/kubernetes/kubernetes/issues/108208.
+//
+// For example, both live fields have the value a:
+//
+//	applied before                      desired                 a plain apply   so the plan
+//	serviceAccountName: a               serviceAccountName: b   sets b          adds nothing
+//	either field                        neither field           keeps a         claims both fields first
+//	serviceAccount: a                   serviceAccount: b       keeps a         claims both fields first
+//	serviceAccountName: a, by another   serviceAccount: b       keeps a         reports a conflict
 var (
-	accountPath    = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName")
-	oldAccountPath = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
+	accountNamePath       = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName")
+	deprecatedAccountPath = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
 )
 
 // accountExclusions returns an exclusion if the intent sets serviceAccount, and another manager owns a different
 // serviceAccountName.
 func (s *state) accountExclusions(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
-	desired, isDesired := intent.Value(oldAccountPath)
-	if live := s.value(accountPath); !s.hasPods || !isDesired || intent.Fields().Has(accountPath) || live == nil || live == desired {
+	desired, isDesired := intent.Value(deprecatedAccountPath)
+	setsOnlyDeprecated := isDesired && !intent.Fields().Has(accountNamePath)
+	if !s.hasPods || !setsOnlyDeprecated {
 		return nil
 	}
-	e := Exclusion{desired: []fieldpath.Path{oldAccountPath}, obstacle: accountPath}
+	if live := s.value(accountNamePath); live == nil || live == desired {
+		return nil
+	}
+
+	e := Exclusion{desired: []fieldpath.Path{deprecatedAccountPath}, obstacle: accountNamePath}
 	e.conflicts = s.obstacleConflicts(owners, &e)
 	if len(e.conflicts) == 0 {
 		return nil
@@ -30,22 +43,40 @@ func (s *state) accountExclusions(owners managedfields.Entries, intent *ownershi
 	return []Exclusion{e}
 }
 
-// accountFieldsToClaim returns the service account fields to claim, so that the unowned copy cannot undo the apply. It
-// returns both fields if the manager alone owns one of them, and the intent no longer sets that field or changes
-// serviceAccount.
+// accountFieldsToClaim returns both service account fields if the unowned copy would undo the apply, and otherwise none.
 func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
-	_, isDesired := intent.Value(accountPath)
-	desired, isDesiredByOldName := intent.Value(oldAccountPath)
-	live, owned := s.value(oldAccountPath), s.owns(s.self, oldAccountPath)
-	switch {
-	case !s.hasPods, s.value(accountPath) == nil, live == nil, s.shared(accountPath), s.shared(oldAccountPath),
-		owned == s.owns(s.self, accountPath), isDesired:
-		return fieldpath.NewSet()
-	case isDesiredByOldName:
-		changesOldField := owned && desired != live
-		if !changesOldField {
-			return fieldpath.NewSet()
-		}
+	if s.hasUnownedAccountCopy() && s.accountCopyWouldUndo(intent) {
+		return fieldpath.NewSet(accountNamePath, deprecatedAccountPath)
 	}
-	return fieldpath.NewSet(accountPath, oldAccountPath)
+	return fieldpath.NewSet()
+}
+
+// hasUnownedAccountCopy reports whether the manager alone owns one of the two live fields, and the other is its copy.
+func (s *state) hasUnownedAccountCopy() bool {
+	if !s.hasPods {
+		return false
+	}
+	if s.value(accountNamePath) == nil || s.value(deprecatedAccountPath) == nil {
+		return false // nothing has been copied
+	}
+	if s.shared(accountNamePath) || s.shared(deprecatedAccountPath) {
+		return false // another manager wants this account
+	}
+	ownsExactlyOne := s.owns(s.self, accountNamePath) != s.owns(s.self, deprecatedAccountPath)
+	return ownsExactlyOne
+}
+
+// accountCopyWouldUndo reports whether the API server would restore the live account from the unowned copy.
+func (s *state) accountCopyWouldUndo(intent *ownership.Intent) bool {
+	if _, setsName := intent.Value(accountNamePath); setsName {
+		return false // serviceAccountName wins over the copy
+	}
+	desired, setsDeprecated := intent.Value(deprecatedAccountPath)
+	if !setsDeprecated {
+		return true // the removed field would come back
+	}
+
+	// A new serviceAccount loses if the copy is in serviceAccountName.
+	copyIsInName := s.owns(s.self, deprecatedAccountPath)
+	return copyIsInName && desired != s.value(deprecatedAccountPath)
 }
