@@ -109,18 +109,19 @@ func (r uniqueName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, 
 	}
 	var desiredPaths []fieldpath.Path
 	var others []named
-	owners := map[any][]fieldpath.Path{} // the desired items, by name
+	desiredByName := map[any][]fieldpath.Path{}
 	for _, item := range (pattern{anyItem}).under(list, managedfields.Inside(merged.Fields(), list)) {
 		name := merged.Value(child(item, nameField))
 		if managedfields.Holds(desired, item) {
-			desiredPaths, owners[name] = append(desiredPaths, item), append(owners[name], item)
+			desiredPaths = append(desiredPaths, item)
+			desiredByName[name] = append(desiredByName[name], item)
 		} else {
 			others = append(others, named{item, name})
 		}
 	}
-	nameless := len(desiredPaths) == 1 && len(owners[nil]) == 1 // with several, the intent itself is invalid
+	nameless := len(desiredPaths) == 1 && len(desiredByName[nil]) == 1 // with several, the intent itself is invalid
 	for _, other := range others {
-		switch sameName := owners[other.name]; {
+		switch sameName := desiredByName[other.name]; {
 		case other.name == nil || nameless:
 			if r.all && len(desiredPaths) > 0 {
 				found = append(found, Exclusion{desired: desiredPaths, obstacle: other.path, conflictPath: other.path})
@@ -132,8 +133,12 @@ func (r uniqueName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, 
 	return found
 }
 
-// oneProgram prevents a renamed container from running beside its predecessor, which the API server would allow.
-type oneProgram struct {
+// noLeftoverContainer prevents a renamed container from running beside its predecessor, which the API server would allow.
+//
+// For example, the intent renames the container app to web, and kubectl owns the image of app, nginx:2. The apply would add
+// web with nginx:1, and app would be left over. Both run the program nginx, so app excludes web. A leftover container with
+// another program, such as envoy, excludes nothing.
+type noLeftoverContainer struct {
 	containers pattern
 	// required is set if the manager always applies at least one container to this list.
 	required bool
@@ -141,41 +146,46 @@ type oneProgram struct {
 
 var selectorPath = fieldpath.MakePathOrDie("spec", "selector")
 
-func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set, self managedfields.Manager) []Exclusion {
-	before, live := merged.Owners().Fields(self), merged.Owners().AllFields()
+func (r noLeftoverContainer) exclusions(merged *ownership.Merged, desired *fieldpath.Set, self managedfields.Manager) []Exclusion {
+	ownedBySelf := merged.Owners().Fields(self)
+	ownedByAnyone := merged.Owners().AllFields()
 	// An update that renames the container removes it from all managers. Owning the selector shows that the manager has applied before.
-	isRenamed := r.required && before.Has(selectorPath) && len(r.containers.in(before)) == 0
-	var added, left []fieldpath.Path
+	isRenamedByUpdate := r.required && ownedBySelf.Has(selectorPath) && len(r.containers.in(ownedBySelf)) == 0
+
+	// Find the containers that the apply adds (web), and those that it fails to remove (app).
+	var added, leftovers []fieldpath.Path
 	for _, container := range r.containers.in(merged.Fields()) {
 		switch isDesired := managedfields.Holds(desired, container); {
-		case isDesired && !managedfields.Holds(live, container):
+		case isDesired && !managedfields.Holds(ownedByAnyone, container):
 			added = append(added, container)
 		case !isDesired:
-			if isRenamed || managedfields.Holds(before, container) {
-				left = append(left, container)
+			if isRenamedByUpdate || managedfields.Holds(ownedBySelf, container) {
+				leftovers = append(leftovers, container)
 			}
 		}
 	}
-	sameProgram := func(container fieldpath.Path) string {
+
+	// Pair the containers that run the same program.
+	programKey := func(container fieldpath.Path) string {
 		program := programOf(merged, container)
-		if isRenamed { // the same image may also run with another command
+		if isRenamedByUpdate { // the same image may also run with another command
 			program += fmt.Sprint(merged.Value(child(container, "command")), merged.Value(child(container, "args")))
 		}
 		return program
 	}
-	ofProgram := map[string][]fieldpath.Path{}
+	addedByProgram := map[string][]fieldpath.Path{}
 	for _, container := range added {
-		program := sameProgram(container)
-		ofProgram[program] = append(ofProgram[program], container)
+		program := programKey(container)
+		addedByProgram[program] = append(addedByProgram[program], container)
 	}
 	var found []Exclusion
-	for _, container := range left {
-		others := added // a container without an image is invalid anyway
-		if program := sameProgram(container); program != "" {
-			others = ofProgram[program]
+	for _, container := range leftovers {
+		successors := added // a container without an image is invalid anyway
+		if program := programKey(container); program != "" {
+			successors = addedByProgram[program]
 		}
-		if len(others) > 0 {
-			found = append(found, Exclusion{desired: others, obstacle: container, conflictPath: child(container, imageField)})
+		if len(successors) > 0 {
+			found = append(found, Exclusion{desired: successors, obstacle: container, conflictPath: child(container, imageField)})
 		}
 	}
 	return found
@@ -197,7 +207,7 @@ func podRules(pod pattern) []rule {
 		atMostOne{of: pod.with("volumes", anyItem), members: members(corev1.VolumeSource{})},
 	}
 	for _, containers := range []string{"containers", "initContainers"} {
-		rules = append(rules, oneProgram{containers: pod.with(containers, anyItem), required: containers == "containers"})
+		rules = append(rules, noLeftoverContainer{containers: pod.with(containers, anyItem), required: containers == "containers"})
 		rules = append(rules, containerRules(pod.with(containers, anyItem))...)
 	}
 	return rules
