@@ -140,7 +140,7 @@ func (a *Applier) diagnose(plan *Plan, step *ownership.Intent, live client.Objec
 			found = planner.DiagnoseConflict(step, live, causes)
 		}
 		return found, len(found) > 0
-	case apierrors.IsInvalid(err) && a.Subresource == "" && !planner.IsUnverified(plan) && !slices.ContainsFunc(causes, isOfReplacedObject):
+	case apierrors.IsInvalid(err) && a.Subresource == "" && !planner.OwnersUnknown(plan) && !slices.ContainsFunc(causes, isOfReplacedObject):
 		found, complete, _ = planner.Diagnose(step, live, causes, plan.Conflicts) // the rejection is the error to return
 		return found, complete
 	default:
@@ -155,7 +155,7 @@ func (a *Applier) conclude(plan *Plan, before, object client.Object, o Options) 
 	result = Result{Action: a.actionOf(before, object), Object: object, Conflicts: plan.Conflicts, Remaining: ownership.UpToDate()}
 	// A dry run does not advance the resourceVersion, so only the content shows a change.
 	if o.DryRun && result.Action == Unchanged && object != before {
-		if planner.IsCondensed(plan) || a.Digest(object) != a.Digest(before) {
+		if planner.IsSingleDryRun(plan) || a.Digest(object) != a.Digest(before) {
 			result.Action = Configured
 		}
 	}

@@ -77,10 +77,10 @@ func (a *Applier) remember(memo *Memo, key string, plan *Plan, result Result) {
 	// Without managedFields, only the resourceVersion shows a change of ownership.
 	object := result.Object
 	isCreatedWithoutOwners := result.Action == Created && len(object.GetManagedFields()) == 0
-	if planner.IsUnverified(plan) || isCreatedWithoutOwners {
+	if planner.OwnersUnknown(plan) || isCreatedWithoutOwners {
 		memo.version = object.GetResourceVersion()
 	}
-	if planner.IsUnverified(plan) && len(plan.Live.GetManagedFields()) == 0 { // the next live object comes from the same cache
+	if planner.OwnersUnknown(plan) && len(plan.Live.GetManagedFields()) == 0 { // the next live object comes from the same cache
 		object = object.DeepCopyObject().(client.Object)
 		object.SetManagedFields(nil)
 	}

@@ -81,7 +81,11 @@ func (a *Applier) Plan(desired *ownership.Intent, live client.Object, onConflict
 
 // planCall computes the plan of Apply.
 func (a *Applier) planCall(desired *ownership.Intent, live client.Object, o Options) (*Plan, error) {
-	options := planner.Options{Types: a.types(), Yield: o.OnConflict == Yield, Call: &planner.Call{Given: live, DryRun: o.DryRun}}
+	options := planner.Options{
+		Types:          a.types(),
+		Yield:          o.OnConflict == Yield,
+		ImmediateApply: &planner.ImmediateApply{Given: live, DryRun: o.DryRun},
+	}
 	plan, err := a.plan(desired, live, options)
 	if err == nil || !exists(live) {
 		return plan, err

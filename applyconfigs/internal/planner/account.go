@@ -25,7 +25,7 @@ var (
 
 // accountExclusions returns an exclusion if the intent sets serviceAccount, and another manager owns a different
 // serviceAccountName.
-func (s *state) accountExclusions(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
+func (s *liveState) accountExclusions(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
 	desired, isDesired := intent.Value(deprecatedAccountPath)
 	setsOnlyDeprecated := isDesired && !intent.Fields().Has(accountNamePath)
 	if !s.hasPods || !setsOnlyDeprecated {
@@ -44,7 +44,7 @@ func (s *state) accountExclusions(owners managedfields.Entries, intent *ownershi
 }
 
 // accountFieldsToClaim returns both service account fields if the unowned copy would undo the apply, and otherwise none.
-func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
+func (s *liveState) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
 	if s.hasUnownedAccountCopy() && s.accountCopyWouldUndo(intent) {
 		return fieldpath.NewSet(accountNamePath, deprecatedAccountPath)
 	}
@@ -52,7 +52,7 @@ func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
 }
 
 // hasUnownedAccountCopy reports whether the manager alone owns one of the two live fields, and the other is its copy.
-func (s *state) hasUnownedAccountCopy() bool {
+func (s *liveState) hasUnownedAccountCopy() bool {
 	if !s.hasPods {
 		return false
 	}
@@ -67,7 +67,7 @@ func (s *state) hasUnownedAccountCopy() bool {
 }
 
 // accountCopyWouldUndo reports whether the API server would restore the live account from the unowned copy.
-func (s *state) accountCopyWouldUndo(intent *ownership.Intent) bool {
+func (s *liveState) accountCopyWouldUndo(intent *ownership.Intent) bool {
 	if _, setsName := intent.Value(accountNamePath); setsName {
 		return false // serviceAccountName wins over the copy
 	}

@@ -12,7 +12,7 @@ import (
 //
 // The step repeats the live values of all other fields of the manager, so it changes nothing but ownership. Otherwise a
 // Deployment that gets a new strategy and a new image would roll the image out with the old strategy.
-func (s *state) claimSteps(claimed *fieldpath.Set) ([]*ownership.Intent, error) {
+func (s *liveState) claimSteps(claimed *fieldpath.Set) ([]*ownership.Intent, error) {
 	if claimed.Empty() {
 		return nil, nil
 	}

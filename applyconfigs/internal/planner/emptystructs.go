@@ -24,7 +24,7 @@ var templatePath = fieldpath.MakePathOrDie("spec", "template")
 // The API server's merge drops a struct when it removes the struct's last field, even if the apply asks for {}. A second
 // apply would add the struct, and replace the pods again. So this step is the intent with a null for each former field: the
 // struct stays, and the last step only releases those fields.
-func (s *state) emptyingSteps(plan *Plan) ([]*ownership.Intent, error) {
+func (s *liveState) emptyingSteps(plan *Plan) ([]*ownership.Intent, error) {
 	intent, released := plan.Target, plan.Difference.Extra
 	if !plan.keepStructs || !s.hasPods || released.Empty() {
 		return nil, nil
@@ -64,7 +64,7 @@ func (s *state) emptyingSteps(plan *Plan) ([]*ownership.Intent, error) {
 }
 
 // isStruct reports whether a field is a struct whose fields are owned one by one. In a map such as limits, a null becomes a zero.
-func (s *state) isStruct(path fieldpath.Path) bool {
+func (s *liveState) isStruct(path fieldpath.Path) bool {
 	empty, err := ownership.Empty(s.types, s.intent.GroupVersionKind())
 	if err != nil {
 		return false // unreachable, because the intent has this schema

@@ -56,7 +56,7 @@ func (e *Exclusion) primaryPath() fieldpath.Path {
 }
 
 // exclusions returns the exclusions in the predicted result of an apply.
-func (s *state) exclusions(intent *ownership.Intent, merged *ownership.Merged) []Exclusion {
+func (s *liveState) exclusions(intent *ownership.Intent, merged *ownership.Merged) []Exclusion {
 	var found []Exclusion
 	for _, rule := range s.rules {
 		found = append(found, rule.exclusions(merged, intent.Fields(), s.self)...)
@@ -79,7 +79,7 @@ func (s *state) exclusions(intent *ownership.Intent, merged *ownership.Merged) [
 }
 
 // obstacleConflicts returns the fields of an exclusion that other managers own.
-func (s *state) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []ownership.Conflict {
+func (s *liveState) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []ownership.Conflict {
 	var atConflictPath, withinObstacle []ownership.Conflict
 	place := e.primaryPath()
 	against := place.String()
@@ -107,7 +107,7 @@ func (s *state) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []
 
 // withoutExcluded returns the intent without the fields that are incompatible with live fields of other managers. If
 // this manager owns a part of such a live field, that part keeps its live value, so that the whole stays valid.
-func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
+func (s *liveState) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
 	exclusions = slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool { return len(e.conflicts) == 0 })
 	obstacles, excluded := pathsOf(exclusions)
 	if len(s.rules) == 0 { // the rules of a kind know which parts are valid without a field
@@ -134,7 +134,7 @@ func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion
 
 // wholeNewParts replaces each field by the list item, or else the struct, that the apply would add along with it. No live value
 // takes the place of a field that is omitted from a new part, and the schema does not say whether the field is required.
-func (s *state) wholeNewParts(fields *fieldpath.Set) *fieldpath.Set {
+func (s *liveState) wholeNewParts(fields *fieldpath.Set) *fieldpath.Set {
 	parts := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {
 		parts.Insert(s.newPartAround(path).Copy())
@@ -148,7 +148,7 @@ func (s *state) wholeNewParts(fields *fieldpath.Set) *fieldpath.Set {
 //	ports[port=81].name    ports                   ports[port=81]
 //	tls.secret.name        tls                     tls
 //	tls.secret.name        only name, or nothing   tls.secret.name
-func (s *state) newPartAround(path fieldpath.Path) fieldpath.Path {
+func (s *liveState) newPartAround(path fieldpath.Path) fieldpath.Path {
 	firstNew := 0
 	for firstNew < len(path)-1 && s.value(path[:firstNew+1]) != nil {
 		firstNew++

@@ -18,7 +18,7 @@ func TestExcludedFieldTakesItsNewPartWithIt(t *testing.T) {
 		"the struct is new":     {field: secretName, want: secretName[:1]},
 		"only the field is new": {live: withSecret, field: secretName, want: secretName},
 	} {
-		s := &state{content: c.live}
+		s := &liveState{content: c.live}
 		if got := s.wholeNewParts(fieldpath.NewSet(c.field)); !got.Equals(fieldpath.NewSet(c.want)) {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}

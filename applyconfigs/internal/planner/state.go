@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// state is the decoded live object that a plan starts from.
-type state struct {
+// liveState is the decoded live object that a plan starts from.
+type liveState struct {
 	kind
 	types   apimanagedfields.TypeConverter
 	live    ownership.Object
@@ -27,13 +27,13 @@ type state struct {
 	intent         *ownership.Intent
 }
 
-func observe(intent *ownership.Intent, live ownership.Object, o Options) (*state, error) {
+func observe(intent *ownership.Intent, live ownership.Object, o Options) (*liveState, error) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(live)
 	if err != nil {
 		return nil, fmt.Errorf("reading the live object: %w", err)
 	}
 	managed, err := managedfields.Parse(live.GetManagedFields())
-	return &state{
+	return &liveState{
 		kind: kindOf(intent), types: o.Types, live: live, content: content, managed: managed, tracked: err == nil && len(managed) > 0,
 		self: intent.Manager(), handover: HandoverManager(intent.Manager()), known: o.Known, intent: intent,
 	}, nil
@@ -50,14 +50,14 @@ func identityOf(intent *ownership.Intent) *unstructured.Unstructured {
 }
 
 // value returns the live value at a path, or nil.
-func (s *state) value(path fieldpath.Path) any { return ownership.ValueAt(s.content, path) }
+func (s *liveState) value(path fieldpath.Path) any { return ownership.ValueAt(s.content, path) }
 
 // shared reports whether another manager owns a field.
-func (s *state) shared(path fieldpath.Path) bool {
+func (s *liveState) shared(path fieldpath.Path) bool {
 	return slices.ContainsFunc(s.managed.Owners(path), func(e managedfields.Entry) bool { return e.Manager != s.self && e.Manager != s.handover })
 }
 
 // owns reports whether a manager owns a field.
-func (s *state) owns(manager managedfields.Manager, path fieldpath.Path) bool {
+func (s *liveState) owns(manager managedfields.Manager, path fieldpath.Path) bool {
 	return s.managed.Fields(manager).Has(path)
 }

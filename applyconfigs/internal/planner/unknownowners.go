@@ -31,8 +31,8 @@ func showsOwnership(live ownership.Object, self managedfields.Manager) bool {
 	return len(entries) > 0
 }
 
-// IsUnverified reports whether a plan leaves the verdict to the API server, because the live object does not show its ownership.
-func IsUnverified(p *Plan) bool { return p.unverified }
+// OwnersUnknown reports whether a plan leaves the verdict to the API server, because the live object does not show its ownership.
+func OwnersUnknown(p *Plan) bool { return p.ownersUnknown }
 
 // leaveToServer fills the plan with a single apply. Its only conflicts are those that the API server has reported.
 func (p *Plan) leaveToServer(o Options) (err error) {
@@ -58,13 +58,14 @@ func (p *Plan) leaveToServer(o Options) (err error) {
 // quoted manager, the quoted subresource, and the API version of an Update.
 var conflictMessage = regexp.MustCompile(`^conflict with ("(?:[^"\\]|\\.)*")(?: with subresource ("[^"]*"))?(?: using (\S+))?`)
 
-// ReportedConflicts returns the conflicts in the causes of a rejection, if the plan could not have predicted them: it is unverified, or
-// its object comes from the fake client, which sets no UID and merges by its own schemas. Otherwise the result is nil.
+// ReportedConflicts returns the conflicts in the causes of a rejection, if the plan could not have predicted them: the
+// owners are unknown, or its object comes from the fake client, which sets no UID and merges by its own schemas. Otherwise
+// the result is nil.
 func ReportedConflicts(p *Plan, types apimanagedfields.TypeConverter, causes []metav1.StatusCause) (found []Exclusion) {
-	if p.call == nil || p.Live == nil {
+	if p.immediate == nil || p.Live == nil {
 		return nil
 	}
-	if !p.unverified && p.Live.GetUID() != "" {
+	if !p.ownersUnknown && p.Live.GetUID() != "" {
 		return nil
 	}
 	gvk := p.Desired.GroupVersionKind()
