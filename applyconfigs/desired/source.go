@@ -11,6 +11,18 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
+// A child's field comes from a short field, such as spec.image, or from a partial object, such as spec.deployment. The
+// examples in this file are fields of the children of this Application:
+//
+//	spec:
+//	  image: nginx
+//	  port: 8080
+//	  priorityClassName: high
+//	  deployment:
+//	    spec:
+//	      paused: true
+//	      template: {spec: {priorityClassName: ""}}
+
 // Source is the field of an Application's spec that a field of a child comes from, or could come from.
 type Source struct {
 	// Path is the path of the field in the Application. It begins with spec.
@@ -19,6 +31,9 @@ type Source struct {
 	Partial string
 	// Held is true if the spec sets the field. It is always true for the replicas, the ports, the type of the Service,
 	// and the main container's image, pull policy, command, arguments, environment, resources and probes.
+	//
+	// For example, the source of a Deployment's spec.paused is spec.deployment.spec.paused. If the Application has no value
+	// there, Held is false, and Path only says where a value could go.
 	Held bool
 	// Copied is true if the child's field is a copy of the value at Path, and false if it is derived from that value.
 	Copied bool
@@ -55,42 +70,54 @@ func SourcesOf(app *v1alpha1.Application) *Sources {
 func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	child := RowOf(kind)
 	if child == nil {
-		return Source{}, false
+		return Source{}, false // a ConfigMap is no child
 	}
 	if child.partial == nil {
-		return s.ofOptionalChild(child, path)
+		return s.ofOptionalChild(child, path) // such as an autoscaler
 	}
 	if len(path) == 0 || ownership.IsKey(path) {
-		return Source{}, false
+		return Source{}, false // a key, such as a container's name, only identifies its item
 	}
 	isMainContainer := path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app))
 	if isMainContainer {
-		return Source{}, false
+		return Source{}, false // it exists whatever the spec says
 	}
 
-	// Look the field up in the short fields, and then in the partial object.
-	short, row := s.short(kind, path)
-	if _, isPort := portAt(s.app, kind, path[len(path)-1]); row != nil && row.derived && isPort {
-		return short, true // even if the partial object sets other fields of that port
+	// Look the field up in the short fields.
+	short, shortField := s.short(kind, path)
+	hasShortField := shortField != nil
+	if _, isPort := portAt(s.app, kind, path[len(path)-1]); hasShortField && shortField.derived && isPort {
+		return short, true // port 8080 comes from spec.port, even if the partial object sets other fields of that port
 	}
-	part := child.partial
-	long := append(part.path(), path...)
-	var value any
-	if part.raw(&s.app.Spec) != nil {
-		value = ownership.ValueAt(s.content(), long)
+
+	// Look it up in the partial object.
+	partialPath := append(child.partial.path(), path...)
+	var partialValue any
+	if child.partial.raw(&s.app.Spec) != nil {
+		partialValue = ownership.ValueAt(s.content(), partialPath)
 	}
-	held := value != nil
-	if !held && !short.Held && s.isReserved(kind, path) {
-		return Source{}, false
+	isInPartial := partialValue != nil
+
+	if !isInPartial && !short.Held && s.isReserved(kind, path) {
+		return Source{}, false // such as metadata.name
 	}
-	if row != nil && !held {
-		return short, true
+	if hasShortField && !isInPartial {
+		return short, true // the image comes from spec.image
 	}
 	// If the short field is set, the partial object can only have an empty value here, which counts as unset.
-	if row != nil && !row.common && ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil {
-		return short, true
+	if hasShortField && !shortField.common && ownership.IsEmpty(partialValue) && ownership.ValueAt(s.content(), short.Path) != nil {
+		return short, true // the priority class comes from spec.priorityClassName
 	}
-	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
+
+	// paused comes from spec.deployment. hostNetwork could come from there, but is not held.
+	return Source{
+		Path:      partialPath,
+		Partial:   child.partial.field,
+		Held:      isInPartial,
+		Copied:    true,
+		Settable:  true,
+		Removable: isInPartial && !s.hasUnyieldingDefault(kind, path),
+	}, true
 }
 
 // ofOptionalChild implements Of for a child without a partial object, which is built from one field of the spec.
@@ -110,8 +137,9 @@ func (s *Sources) ofOptionalChild(child *Child, path fieldpath.Path) (Source, bo
 	return source, true
 }
 
-// hasFirmDefault reports whether a field of the Service has an operator default that does not give way to other managers.
-func (s *Sources) hasFirmDefault(kind string, path fieldpath.Path) bool {
+// hasUnyieldingDefault reports whether a field of the Service has an operator default that does not give way to
+// other managers, as the selector has.
+func (s *Sources) hasUnyieldingDefault(kind string, path fieldpath.Path) bool {
 	if kind != ServiceKind.Kind {
 		return false
 	}
@@ -130,7 +158,7 @@ func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 	if source.Held && source.Settable {
 		return source, true
 	}
-	if !s.hasFirmDefault(kind, path) {
+	if !s.hasUnyieldingDefault(kind, path) {
 		return source, source.Held
 	}
 	return Source{Path: append(serviceOverride.path(), path...), Partial: serviceOverride.field, Copied: true, Settable: true}, true
