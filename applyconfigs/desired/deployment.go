@@ -12,7 +12,7 @@ import (
 
 // deploymentWith builds the Deployment. It sets a field only if the spec has it, because the operator owns every field
 // that it applies. A With method sets nothing when it gets nil or no items.
-func deploymentWith(app *v1alpha1.Application, values copies) (*appsv1ac.DeploymentApplyConfiguration, error) {
+func deploymentWith(app *v1alpha1.Application, values shortFieldValues) (*appsv1ac.DeploymentApplyConfiguration, error) {
 	short, err := convert[shortConfigurations](values)
 	if err != nil {
 		return nil, fmt.Errorf("short fields of Application %s/%s: %w", app.Namespace, app.Name, err)
@@ -99,7 +99,7 @@ func selectorOf(app *v1alpha1.Application) *metav1ac.LabelSelectorApplyConfigura
 //
 // It fails only if the spec cannot be encoded as JSON, which cannot happen for an object from the API server.
 func Deployment(app *v1alpha1.Application) (*appsv1ac.DeploymentApplyConfiguration, error) {
-	values, err := copiesOf(app)
+	values, err := shortFieldValuesOf(app)
 	if err != nil {
 		return nil, err
 	}
@@ -107,5 +107,5 @@ func Deployment(app *v1alpha1.Application) (*appsv1ac.DeploymentApplyConfigurati
 }
 
 func buildDeployment(app *v1alpha1.Application, in buildInput) (any, error) {
-	return deploymentWith(app, in.copies)
+	return deploymentWith(app, in.shortFields)
 }

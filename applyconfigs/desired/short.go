@@ -42,9 +42,9 @@ type shortRow struct {
 	in func(*v1alpha1.Application) fieldpath.Path
 	as string
 
-	// basic marks a copied field that the CRD and validateSpec validate, and that
+	// validatedByCRD marks a copied field that the CRD and validateSpec validate, and that
 	// is the source of its path even while it is unset. The other copied fields are parsed like a partial object.
-	basic bool
+	validatedByCRD bool
 	// common marks a copied field that every child gets. It gives way to the child's own short fields and partial object.
 	common bool
 	// derived marks a field that is not a plain copy.
@@ -54,16 +54,16 @@ type shortRow struct {
 }
 
 var shortRows = []shortRow{
-	{name: "image", in: mainContainer, basic: true},
-	{name: "imagePullPolicy", in: mainContainer, basic: true},
-	{name: "command", in: mainContainer, basic: true},
-	{name: "args", in: mainContainer, basic: true},
-	{name: "env", in: mainContainer, basic: true},
-	{name: "envFrom", in: mainContainer, basic: true},
-	{name: "resources", in: mainContainer, basic: true},
-	{name: "livenessProbe", in: mainContainer, basic: true},
-	{name: "readinessProbe", in: mainContainer, basic: true},
-	{name: "startupProbe", in: mainContainer, basic: true},
+	{name: "image", in: mainContainer, validatedByCRD: true},
+	{name: "imagePullPolicy", in: mainContainer, validatedByCRD: true},
+	{name: "command", in: mainContainer, validatedByCRD: true},
+	{name: "args", in: mainContainer, validatedByCRD: true},
+	{name: "env", in: mainContainer, validatedByCRD: true},
+	{name: "envFrom", in: mainContainer, validatedByCRD: true},
+	{name: "resources", in: mainContainer, validatedByCRD: true},
+	{name: "livenessProbe", in: mainContainer, validatedByCRD: true},
+	{name: "readinessProbe", in: mainContainer, validatedByCRD: true},
+	{name: "startupProbe", in: mainContainer, validatedByCRD: true},
 	{name: "lifecycle", in: mainContainer},
 	{name: "securityContext", in: mainContainer},
 	{name: "volumeMounts", in: mainContainer},
@@ -87,7 +87,7 @@ var shortRows = []shortRow{
 	{name: "revisionHistoryLimit", in: childSpec},
 	{name: "progressDeadlineSeconds", in: childSpec},
 	{name: "minReadySeconds", in: childSpec},
-	{name: "replicas", in: childSpec, basic: true},
+	{name: "replicas", in: childSpec, validatedByCRD: true},
 
 	{name: "serviceLabels", kind: ServiceKind, in: childMetadata, as: "labels"},
 	{name: "serviceAnnotations", kind: ServiceKind, in: childMetadata, as: "annotations"},
@@ -118,7 +118,7 @@ func (r *shortRow) path(app *v1alpha1.Application) fieldpath.Path {
 }
 
 // isParsed reports whether the field is validated and normalized like a partial object.
-func (r *shortRow) isParsed() bool { return !r.basic && !r.derived }
+func (r *shortRow) isParsed() bool { return !r.validatedByCRD && !r.derived }
 
 // shortRowAt returns the first row, other than a common one, whose path contains a field of a child, and the rest of the
 // field's path. The row is nil if there is none.

@@ -55,8 +55,8 @@ func (s *Sources) ownShort(kind string, path fieldpath.Path) (Source, *shortRow)
 		return Source{}, nil
 	}
 	source := Source{Path: append(fieldpath.MakePathOrDie("spec", row.name), rest...), Held: true, Copied: true, Settable: true}
-	if row.basic {
-		source.Removable = !isRequiredInBasicField(row.name, rest)
+	if row.validatedByCRD {
+		source.Removable = !isRequiredInShortField(row.name, rest)
 		return source, row
 	}
 	whole := ownership.ValueAt(s.content(), source.Path[:2])
@@ -68,8 +68,9 @@ func (s *Sources) ownShort(kind string, path fieldpath.Path) (Source, *shortRow)
 	return source, row
 }
 
-// isRequiredInBasicField reports whether the spec must keep the field at path inside the short field name: the image, or a required part of a probe.
-func isRequiredInBasicField(name string, path fieldpath.Path) bool {
+// isRequiredInShortField reports whether the spec must keep the field at path inside the short field name: the image, or a
+// required part of a probe.
+func isRequiredInShortField(name string, path fieldpath.Path) bool {
 	if name == "image" {
 		return true
 	}

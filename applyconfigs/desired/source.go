@@ -161,7 +161,7 @@ func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 	if !s.hasUnyieldingDefault(kind, path) {
 		return source, source.Held
 	}
-	return Source{Path: append(serviceOverride.path(), path...), Partial: serviceOverride.field, Copied: true, Settable: true}, true
+	return Source{Path: append(servicePartial.path(), path...), Partial: servicePartial.field, Copied: true, Settable: true}, true
 }
 
 // isReserved reports whether a field of a child is reserved, or is an annotation that another program keeps updating.

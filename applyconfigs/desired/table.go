@@ -54,7 +54,7 @@ type Child struct {
 	// build returns the apply configuration without the partial object.
 	build func(app *v1alpha1.Application, in buildInput) (any, error)
 	// partial is the field of the spec that is merged over the result of build, or nil.
-	partial *override
+	partial *partialField
 	// copied returns the fields of the object's spec that are copied from Field under the same names. It is set only
 	// for a child without a partial object.
 	copied      func(*v1alpha1.Application) []string
@@ -64,11 +64,11 @@ type Child struct {
 // Table lists the children that an Application can have, in the order in which they are applied.
 var Table = []*Child{
 	{
-		ID: DeploymentID, Kind: DeploymentKind, Name: (*v1alpha1.Application).GetName, build: buildDeployment, partial: &deploymentOverride,
+		ID: DeploymentID, Kind: DeploymentKind, Name: (*v1alpha1.Application).GetName, build: buildDeployment, partial: &deploymentPartial,
 		Wanted: func(*v1alpha1.Application) bool { return true }, addToScheme: appsv1.AddToScheme,
 	},
 	{
-		ID: ServiceID, Kind: ServiceKind, Name: (*v1alpha1.Application).ServiceName, Renamable: true, build: buildService, partial: &serviceOverride,
+		ID: ServiceID, Kind: ServiceKind, Name: (*v1alpha1.Application).ServiceName, Renamable: true, build: buildService, partial: &servicePartial,
 		Wanted: func(app *v1alpha1.Application) bool { return app.Spec.Expose != "" }, Field: "expose", addToScheme: corev1.AddToScheme,
 	},
 	autoscalerRow,

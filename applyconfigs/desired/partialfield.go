@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// override describes a field of the spec that holds a partial object.
-type override struct {
+// partialField describes a field of the spec that holds a partial object.
+type partialField struct {
 	kind *Kind
 	// field is the path of the field in the Application, such as "spec.service".
 	field string
@@ -36,47 +36,47 @@ const (
 )
 
 var (
-	deploymentOverride = override{
+	deploymentPartial = partialField{
 		kind: DeploymentKind, field: deploymentField, ignored: ignoredDeploymentFields,
 		raw: func(spec *v1alpha1.ApplicationSpec) *runtime.RawExtension { return spec.Deployment },
 	}
-	serviceOverride = override{
+	servicePartial = partialField{
 		kind: ServiceKind, field: serviceField, needs: "spec.expose", ignored: ignoredServiceFields,
 		raw: func(spec *v1alpha1.ApplicationSpec) *runtime.RawExtension { return spec.Service },
 	}
 )
 
-// of returns the partial object of an Application. It returns nil if the field is unset, or if o is nil.
-func (o *override) of(app *v1alpha1.Application) *runtime.RawExtension {
-	if o == nil {
+// of returns the partial object of an Application. It returns nil if the field is unset, or if f is nil.
+func (f *partialField) of(app *v1alpha1.Application) *runtime.RawExtension {
+	if f == nil {
 		return nil
 	}
-	return o.raw(&app.Spec)
+	return f.raw(&app.Spec)
 }
 
 // path returns the path of the field in the Application.
-func (o *override) path() fieldpath.Path {
-	return fieldpath.MakePathOrDie("spec", strings.TrimPrefix(o.field, "spec."))
+func (f *partialField) path() fieldpath.Path {
+	return fieldpath.MakePathOrDie("spec", strings.TrimPrefix(f.field, "spec."))
 }
 
 // merge merges the partial object over config. It returns the result, which is config itself if there is nothing to
 // merge, and the fields that the partial object sets. If the partial object is invalid, the error is a
 // *partial.InvalidError with every problem, and the result must not be applied.
-func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
+func (f *partialField) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
 	none := fieldpath.NewSet()
-	raw := o.of(app)
+	raw := f.of(app)
 	if raw == nil || len(raw.Raw) == 0 {
 		return config, none, nil
 	}
 	if config == nil {
 		return nil, none, &partial.InvalidError{Problems: []partial.Problem{{
-			Path: o.field, Message: fmt.Sprintf("without %[1]s there is no %[2]s: set %[1]s, or remove %[3]s", o.needs, o.kind.Kind, o.field),
+			Path: f.field, Message: fmt.Sprintf("without %[1]s there is no %[2]s: set %[1]s, or remove %[3]s", f.needs, f.kind.Kind, f.field),
 		}}}
 	}
 
 	// Parse the partial object, and merge it.
 	problems := &partial.InvalidError{}
-	object, err := partial.Parse(types, *o.kind, o.field, raw.Raw)
+	object, err := partial.Parse(types, *f.kind, f.field, raw.Raw)
 	if err != nil && !errors.As(err, &problems) {
 		return nil, none, err
 	}
@@ -92,16 +92,16 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 	if err != nil {
 		return nil, none, err
 	}
-	if o.kind == DeploymentKind {
+	if f.kind == DeploymentKind {
 		overlap = overlap.Difference(emptyVariables(app))
 		dropEmptyValuesBesideSources(app, child)
 		dropEmptyGRPCServices(app, child)
 	}
 
 	// Reject the fields that are reserved, that a short field sets too, or that would have no effect.
-	problems.Join(o.checkReserved(app, object))
-	problems.Join(o.checkOverlap(app, overlap))
-	for _, problem := range o.ignored(child.Object) {
+	problems.Join(f.checkReserved(app, object))
+	problems.Join(f.checkOverlap(app, overlap))
+	for _, problem := range f.ignored(child.Object) {
 		problems.Add(problem)
 	}
 	return child, object.Fields(), problems.OrNil()
@@ -138,15 +138,15 @@ func ignoredDeploymentFields(deployment map[string]any) []partial.Problem {
 }
 
 // checkReserved reports the reserved fields that the partial object sets.
-func (o *override) checkReserved(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
+func (f *partialField) checkReserved(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
 	problems := &partial.InvalidError{}
-	for _, r := range reservedFields(app, o.kind.Kind) {
+	for _, r := range reservedFields(app, f.kind.Kind) {
 		if !managedfields.Holds(object.Fields(), r.path) {
 			continue
 		}
 		repeatsFixedValue := r.fixedValue != nil && reflect.DeepEqual(object.Value(r.path), r.fixedValue)
 		if !repeatsFixedValue {
-			problems.Add(partial.Problem{Path: o.field + r.path.String(), Message: r.message})
+			problems.Add(partial.Problem{Path: f.field + r.path.String(), Message: r.message})
 		}
 	}
 	return problems
@@ -154,12 +154,12 @@ func (o *override) checkReserved(app *v1alpha1.Application, object *partial.Obje
 
 // checkOverlap reports the fields that both the partial object and a short field set. They are rejected so that users
 // need not remember a precedence rule. The operator's own defaults may be overridden.
-func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
+func (f *partialField) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
 	problems := &partial.InvalidError{}
-	defaults, _ := operatorDefaults(app, o.kind.Kind)
+	defaults, _ := operatorDefaults(app, f.kind.Kind)
 	sources := SourcesOf(app)
 	fields.Iterate(func(path fieldpath.Path) {
-		short, row := sources.short(o.kind.Kind, path)
+		short, row := sources.short(f.kind.Kind, path)
 		switch {
 		case row == nil, !short.Held:
 			// No short field sets this field.
@@ -173,7 +173,7 @@ func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set
 				remedy = "remove it here"
 			}
 			problems.Add(partial.Problem{
-				Path:    o.field + partial.PathString(path),
+				Path:    f.field + partial.PathString(path),
 				Message: fmt.Sprintf("spec.%s sets this field as well: %s", *short.Path[1].FieldName, remedy),
 			})
 		}

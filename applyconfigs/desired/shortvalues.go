@@ -17,17 +17,17 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// copies holds the values of the short fields that are set, as JSON by name.
-type copies map[string]json.RawMessage
+// shortFieldValues holds the values of the short fields that are set, as JSON by name.
+type shortFieldValues map[string]json.RawMessage
 
-// copiesOf returns the short fields of an Application.
-func copiesOf(app *v1alpha1.Application) (copies, error) {
+// shortFieldValuesOf returns the short fields of an Application.
+func shortFieldValuesOf(app *v1alpha1.Application) (shortFieldValues, error) {
 	spec := app.Spec
 	spec.Deployment, spec.Service = nil, nil
 	spec.Selector = nil // the builders use app.Selector, which also has the default
 	shortOnly := spec.DeepCopy()
 	dropNullQuantities(shortOnly)
-	values, err := convert[copies](shortOnly)
+	values, err := convert[shortFieldValues](shortOnly)
 	if err != nil {
 		return nil, fmt.Errorf("pod with container %s of Application %s/%s: %w", app.ContainerName(), app.Namespace, app.Name, err)
 	}
@@ -35,11 +35,11 @@ func copiesOf(app *v1alpha1.Application) (copies, error) {
 }
 
 // asChild returns the content of a child with the values of its parsed rows at their paths.
-func (c copies) asChild(app *v1alpha1.Application, kind *Kind) map[string]any {
+func (v shortFieldValues) asChild(app *v1alpha1.Application, kind *Kind) map[string]any {
 	content := map[string]any{}
 	for i := range shortRows {
-		if row := &shortRows[i]; c[row.name] != nil && row.childKind() == kind && row.isParsed() {
-			objectAt(content, row.in(app))[row.childName()] = c[row.name]
+		if row := &shortRows[i]; v[row.name] != nil && row.childKind() == kind && row.isParsed() {
+			objectAt(content, row.in(app))[row.childName()] = v[row.name]
 		}
 	}
 	return content
@@ -77,10 +77,10 @@ func objectAt(object map[string]any, path fieldpath.Path) map[string]any {
 }
 
 // parse passes the short fields of a child through the parser and the checks of its partial object, so that both forms obey
-// the same rules and give the same child. It replaces the values by their normal forms, adds the problems under the names
-// of the short fields, and returns the fields that they set in the child. It skips the basic fields.
-func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, child *Child, invalid *partial.InvalidError) (*fieldpath.Set, error) {
-	content := c.asChild(app, child.Kind)
+// the same rules and give the same child. It replaces the values by their normal forms, adds the problems under the names of
+// the short fields, and returns the fields that they set in the child. It skips the fields that the CRD validates.
+func (v shortFieldValues) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, child *Child, invalid *partial.InvalidError) (*fieldpath.Set, error) {
+	content := v.asChild(app, child.Kind)
 	if len(content) == 0 {
 		return fieldpath.NewSet(), nil
 	}
@@ -102,21 +102,21 @@ func (c copies) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Applic
 		problems.Problems[i].Path = shortSpelling(app, child, problems.Problems[i].Path)
 	}
 	invalid.Join(problems)
-	return stated, c.replace(app, child.Kind, object)
+	return stated, v.replace(app, child.Kind, object)
 }
 
 // replace sets the parsed fields to their values in a partial object, which may be nil.
-func (c copies) replace(app *v1alpha1.Application, kind *Kind, object *partial.Object) (err error) {
+func (v shortFieldValues) replace(app *v1alpha1.Application, kind *Kind, object *partial.Object) (err error) {
 	for _, row := range shortRows {
-		if !row.isParsed() || row.childKind() != kind || c[row.name] == nil {
+		if !row.isParsed() || row.childKind() != kind || v[row.name] == nil {
 			continue
 		}
-		delete(c, row.name)
+		delete(v, row.name)
 		if object == nil {
 			continue
 		}
 		if value := object.Value(row.path(app)); value != nil {
-			c[row.name], err = json.Marshal(value)
+			v[row.name], err = json.Marshal(value)
 			if err != nil {
 				return fmt.Errorf("encoding spec.%s: %w", row.name, err)
 			}
