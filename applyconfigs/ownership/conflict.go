@@ -55,6 +55,9 @@ func (c Conflict) Owner() managedfields.Manager {
 
 // IsFirm reports whether the conflict must not be yielded under any policy, because a live container would stay in
 // place of a desired one. The old container would keep running, and no later change of the spec would reach it.
+//
+// For example, the intent renames the container app to web, and another manager owns the image of app. That conflict is
+// firm. A conflict over the image of a container that keeps its name is not.
 func (c Conflict) IsFirm() bool {
 	n := len(c.AgainstPath)
 	if n < 2 || c.AgainstPath[n-1].Key == nil || !managedfields.IsWithin(c.Path, c.AgainstPath[:n-1]) {
