@@ -88,14 +88,14 @@ func normalize(empty *typed.TypedValue, kind Kind, root string, content any) (an
 		if err != nil {
 			return nil, err
 		}
-		bare := stored
+		storedWithoutEmpties := stored
 		if rest := ownership.Omit(content, ownership.IsEmpty); !reflect.DeepEqual(rest, content) {
-			bare, err = decode(kind, root, rest)
+			storedWithoutEmpties, err = decode(kind, root, rest)
 			if err != nil {
 				return nil, err
 			}
 		}
-		normal := normalizer{schema: empty.Schema()}.value(content, stored, bare, empty.TypeRef())
+		normal := normalizer{schema: empty.Schema()}.value(content, stored, storedWithoutEmpties, empty.TypeRef())
 		if reflect.DeepEqual(normal, content) {
 			return normal, nil
 		}
