@@ -14,6 +14,7 @@ import (
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/fixture"
@@ -239,6 +240,44 @@ func TestPinnedImageIsKeptIfAPIServerDropsAnotherField(t *testing.T) {
 	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "apply Deployment")
 	if sent != tag+"@a" {
 		t.Errorf("the pods get another image: %s", sent)
+	}
+}
+
+func TestNewSpecIsAppliedBesideAPinnedImageOnlyIfItChangesTheDeployment(t *testing.T) {
+	for _, c := range []struct {
+		name, edit string
+		wantImage  string // empty if the Deployment is not applied
+	}{
+		{name: "a field that no child has", edit: `conflictPolicy: Yield`},
+		{name: "the order of the variables", edit: `env: [{name: B, value: b}, {name: A, value: a}]`, wantImage: "web:1@a"},
+		{name: "an empty struct", edit: `securityContext: {}`},
+		{name: "an empty struct and a pod field", edit: `securityContext: {}, args: [a]`, wantImage: "web:1"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			r, s, _ := newReconciler(t)
+			user := testUser{t, r, s}
+			digest, sent := "@a", ""
+			s.mutate = pinned(&digest, &sent)
+			user.edit(func(spec *v1alpha1.ApplicationSpec) {
+				spec.Expose = ""
+				spec.Image = "web:1"
+				spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}, {Name: "B", Value: new("b")}}
+			})
+			storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image += "@a" })
+			user.reconcile()
+
+			user.edit(func(spec *v1alpha1.ApplicationSpec) {
+				if err := yaml.UnmarshalStrict([]byte("{"+c.edit+"}"), spec); err != nil {
+					t.Fatal(err)
+				}
+			})
+			if !s.received("apply Deployment") {
+				sent = "" // only a dry run can have sent an image
+			}
+			if sent != c.wantImage {
+				t.Errorf("applied the image %q, want %q (requests %v)", sent, c.wantImage, s.requests)
+			}
+		})
 	}
 }
 
