@@ -48,9 +48,9 @@ func (i *Intents) Build(app *v1alpha1.Application) (*Desired, error) {
 
 // Desired is the desired state of the children of one Application.
 type Desired struct {
-	// spec is the digest of the spec without spec.paused. unscaled also leaves out spec.replicas.
-	spec, unscaled Digest
-	large          bool
+	// spec is the digest of the spec without spec.paused. specWithoutReplicas also leaves out spec.replicas.
+	spec, specWithoutReplicas Digest
+	large                     bool
 	// intents builds the intents at its first call. Most reconciles need none, because the memos show that the children still match.
 	intents func() (map[desired.ID]*ownership.Intent, error)
 }
@@ -68,12 +68,12 @@ func newDesired(app *v1alpha1.Application, build func() (map[desired.ID]*ownersh
 	if err != nil {
 		return nil, fmt.Errorf("encoding the spec of the Application: %w", err)
 	}
-	unscaled := sha256.Sum256(encoded)
+	specWithoutReplicas := sha256.Sum256(encoded)
 	return &Desired{
-		spec:     sha256.Sum256(strconv.AppendInt(unscaled[:], int64(ptr.Deref(app.Spec.Replicas, -1)), 10)),
-		unscaled: unscaled,
-		large:    len(encoded) > largeSpec,
-		intents:  sync.OnceValues(build),
+		spec:                sha256.Sum256(strconv.AppendInt(specWithoutReplicas[:], int64(ptr.Deref(app.Spec.Replicas, -1)), 10)),
+		specWithoutReplicas: specWithoutReplicas,
+		large:               len(encoded) > largeSpec,
+		intents:             sync.OnceValues(build),
 	}, nil
 }
 

@@ -42,9 +42,9 @@ func TestSpecDigestsCoverContentButNotGeneration(t *testing.T) {
 		},
 	} {
 		after := desiredOf(t, c.change)
-		if newSpec, newUnscaled := after.spec != before.spec, after.unscaled != before.unscaled; newSpec != c.newSpec ||
+		if newSpec, newUnscaled := after.spec != before.spec, after.specWithoutReplicas != before.specWithoutReplicas; newSpec != c.newSpec ||
 			newUnscaled != c.newUnscaled {
-			t.Errorf("%s: spec changed: %t, unscaled changed: %t", name, newSpec, newUnscaled)
+			t.Errorf("%s: spec changed: %t, specWithoutReplicas changed: %t", name, newSpec, newUnscaled)
 		}
 		if after.IsLarge() != c.large {
 			t.Errorf("%s: large is %t", name, after.IsLarge())
