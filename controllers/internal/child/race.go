@@ -11,12 +11,12 @@ import (
 // maxRaces bounds how often a request is repeated at once after it has lost a race to a status write.
 const maxRaces = 3
 
-// despiteStatusWrites calls write, and calls it again with a new plan if it has lost a race to a status write.
+// retryAfterStatusWrite calls write, and calls it again with a new plan if it has lost a race to a status write.
 //
 // Each write carries the child's resourceVersion. During a rollout, the controllers of the children keep writing their status,
 // and each such write makes that optimistic lock fail. If nothing but the status has changed, the write is repeated without a further
 // charge to the write budget. Any other change, such as a deletion or a removed owner reference, is left to the next reconcile.
-func (s *Set) despiteStatusWrites(ctx context.Context, c *child, write func() error) error {
+func (s *Set) retryAfterStatusWrite(ctx context.Context, c *child, write func() error) error {
 	err := write()
 	for range maxRaces {
 		if !apierrors.IsConflict(err) {
