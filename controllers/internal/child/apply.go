@@ -81,7 +81,7 @@ func (s *Set) prepareWrite(ctx context.Context, c *child) error {
 	if err := s.chargeWrite(pace.Required, c, v.toDryRun...); err != nil {
 		return s.keepDiagnosis(c, err)
 	}
-	if err := s.confirm(ctx, c); err != nil {
+	if err := s.confirmSpecIsCurrent(ctx, c); err != nil {
 		return err
 	}
 

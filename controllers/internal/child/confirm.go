@@ -23,13 +23,13 @@ func (m *confirmation) covers(generation int64) bool {
 	return m.generation != 0 && m.generation <= generation
 }
 
-// confirm checks that the cached Application is current before a write to a child; the child's resourceVersion cannot
-// show that. The check costs a request, so it is made only where a stale Application does harm:
+// confirmSpecIsCurrent checks that the cached Application is current before a write to a child; the child's resourceVersion
+// cannot show that. The check costs a request, so it is made only where a stale Application does harm:
 //
 //   - The first write of a process could revert a later spec that the previous leader has applied.
 //   - An adopted or re-created child would be garbage-collected if its Application is gone. That is harmless for the
 //     first child of a new Application.
-func (s *Set) confirm(ctx context.Context, c *child) error {
+func (s *Set) confirmSpecIsCurrent(ctx context.Context, c *child) error {
 	isFirstChild := c.live == nil && s.app.Status.ObservedGeneration <= 0
 	createsOrAdopts := c.live == nil || !metav1.IsControlledBy(c.live, s.app)
 
