@@ -51,7 +51,7 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	}
 
 	// Store the managedFields that the plan assumes, and apply.
-	plan, err = s.sendWithheld(ctx, c, plan)
+	plan, err = s.sendPostponedPatch(ctx, c, plan)
 	if err != nil {
 		return err
 	}

@@ -37,7 +37,7 @@ func (s *Set) options(ctx context.Context, c *child, why purpose) ssa.Options {
 		return ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: c.plan.preserve, DryRun: true}
 	case applySpec:
 		options = ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), Preserve: c.plan.preserve}
-		// A plan during a pause ignores a withheld patch of claims, so its conflicts can end with the pause.
+		// A plan during a pause ignores a postponed patch of claims, so its conflicts can end with the pause.
 		conflictsDuringPause := s.app.Spec.Paused && len(c.plan.Conflicts) > 0
 		if c.result.Bridged || conflictsDuringPause {
 			options.Key = "" // do not memoize a result that can change while the spec and the child stay the same

@@ -16,10 +16,10 @@ import (
 )
 
 // A patch of managedFields passes admission like any other write. A policy that is newer than the child can deny the patch, or
-// mutate the pod template. Such a patch is withheld until the child's next apply, which passes the same admission anyway.
+// mutate the pod template. Such a patch is postponed until the child's next apply, which passes the same admission anyway.
 
-// withheldPatch is a patch that admission has denied, or that would have replaced the pods.
-type withheldPatch struct {
+// postponedPatch is a patch that admission has denied, or that would have replaced the pods.
+type postponedPatch struct {
 	claimPatch
 	// content and spec are the digests of the child and of the spec that it was planned for.
 	content, spec Digest
@@ -27,26 +27,26 @@ type withheldPatch struct {
 	blocksApply bool
 }
 
-// withheldMemory has the last withheld patch of a child, or nil. Its legacy managers still count after the child has changed.
-type withheldMemory struct{ last *withheldPatch }
+// postponedMemory has the last postponed patch of a child, or nil. Its legacy managers still count after the child has changed.
+type postponedMemory struct{ last *postponedPatch }
 
-// loadWithheld gives a child its last withheld patch, if that belongs to the live content.
-func (s *Set) loadWithheld(c *child) {
-	patch := c.mem.withheld.last
+// loadPostponedPatch gives a child its last postponed patch, if that belongs to the live content.
+func (s *Set) loadPostponedPatch(c *child) {
+	patch := c.mem.postponed.last
 	if patch != nil && patch.content != s.Applier.Digest(c.live) {
 		patch = nil
 	}
-	c.withheld = patch
+	c.postponed = patch
 }
 
 // claimsEnded records that a child needs no patch any more.
 func (c *child) claimsEnded() {
-	c.withheld = nil
-	c.mem.withheld.last = nil
+	c.postponed = nil
+	c.mem.postponed.last = nil
 }
 
-// sendOrWithhold sends a patch, unless admission denies it or would replace the pods.
-func (s *Set) sendOrWithhold(ctx context.Context, c *child, patch claimPatch) error {
+// sendOrPostpone sends a patch, unless admission denies it or would replace the pods.
+func (s *Set) sendOrPostpone(ctx context.Context, c *child, patch claimPatch) error {
 	if err := s.chargeWrite(pace.Required, c); err != nil {
 		return err
 	}
@@ -55,8 +55,8 @@ func (s *Set) sendOrWithhold(ctx context.Context, c *child, patch claimPatch) er
 		return err
 	}
 	if !isStored {
-		c.withheld = &withheldPatch{claimPatch: patch, content: s.Applier.Digest(c.live), spec: s.want.spec}
-		c.mem.withheld.last = c.withheld
+		c.postponed = &postponedPatch{claimPatch: patch, content: s.Applier.Digest(c.live), spec: s.want.spec}
+		c.mem.postponed.last = c.postponed
 	}
 	return nil
 }
@@ -74,10 +74,10 @@ func (s *Set) sendIfHarmless(ctx context.Context, c *child, patch claimPatch) (i
 	return err == nil, err
 }
 
-// sendWithheld sends the withheld patch that the steps of a plan assume, and returns the plan for the patched child. If the patch is
+// sendPostponedPatch sends the patch that the steps of a plan assume, and returns the plan for the patched child. If the patch is
 // denied, it returns a plan for the live claims, and fails only if those claims conflict.
-func (s *Set) sendWithheld(ctx context.Context, c *child, plan childPlan) (childPlan, error) {
-	if c.withheld == nil || len(plan.Steps) == 0 {
+func (s *Set) sendPostponedPatch(ctx context.Context, c *child, plan childPlan) (childPlan, error) {
+	if c.postponed == nil || len(plan.Steps) == 0 {
 		return plan, nil
 	}
 
@@ -86,7 +86,7 @@ func (s *Set) sendWithheld(ctx context.Context, c *child, plan childPlan) (child
 	if err := s.tryWithLiveClaims(ctx, c, plan); err != nil {
 		return plan, err
 	}
-	denial := s.sendClaimPatch(ctx, c, c.withheld.claimPatch)
+	denial := s.sendClaimPatch(ctx, c, c.postponed.claimPatch)
 	if denial == nil {
 		return plan.basedOn(c.live), nil
 	}
@@ -102,7 +102,7 @@ func (s *Set) sendWithheld(ctx context.Context, c *child, plan childPlan) (child
 		return plan, err
 	}
 	if len(planned.Apply.Conflicts) > len(plan.Conflicts) {
-		c.withheld.blocksApply = true
+		c.postponed.blocksApply = true
 		return plan, denial
 	}
 	plan.Plan = planned.Apply
@@ -129,20 +129,20 @@ func (s *Set) tryWithLiveClaims(ctx context.Context, c *child, plan childPlan) e
 	return err
 }
 
-// withheldOwners returns a version of a child as it would be after its withheld patch, if it has one.
-func (c *child) withheldOwners(live client.Object) client.Object {
-	if c.withheld == nil || live == nil {
+// afterPostponedPatch returns a version of a child as it would be after its postponed patch, if it has one.
+func (c *child) afterPostponedPatch(live client.Object) client.Object {
+	if c.postponed == nil || live == nil {
 		return live
 	}
 	patched := live.DeepCopyObject().(client.Object)
-	patched.SetManagedFields(c.withheld.entries)
+	patched.SetManagedFields(c.postponed.entries)
 	return patched
 }
 
-// legacyManagers includes those of a withheld patch. After the operator's first apply, only a list makes its own name a legacy one.
+// legacyManagers includes those of a postponed patch. After the operator's first apply, only a list makes its own name a legacy one.
 func (s *Set) legacyManagers(c *child) []string {
-	if c.mem.withheld.last == nil {
+	if c.mem.postponed.last == nil {
 		return s.LegacyManagers
 	}
-	return slices.Concat(s.LegacyManagers, sets.List(c.mem.withheld.last.legacy))
+	return slices.Concat(s.LegacyManagers, sets.List(c.mem.postponed.last.legacy))
 }

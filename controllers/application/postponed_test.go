@@ -38,13 +38,13 @@ func TestDeniedPatchOfClaimsIsRepeatedOnlyAfterAChange(t *testing.T) {
 	user.expectWrites("patch Deployment")
 }
 
-func TestWithheldPatchOfClaimsIsStoredOnceBeforeTheNextRelease(t *testing.T) {
+func TestPostponedPatchOfClaimsIsStoredOnceBeforeTheNextRelease(t *testing.T) {
 	for name, c := range map[string]struct {
 		firstResponse error
 		want          []string
 	}{
 		"the policy is gone": {want: []string{"patch Deployment", "apply Deployment"}},
-		"the patch is withheld once more": {
+		"the patch is postponed once more": {
 			firstResponse: fixture.DeniedByAdmissionPolicy(),
 			want:          []string{"patch Deployment", "try Deployment", "patch Deployment", "apply Deployment"},
 		},
@@ -76,7 +76,7 @@ func TestDeniedPatchOfClaimsBlocksOnlyAReleaseOfTheClaimedField(t *testing.T) {
 	}
 }
 
-func TestWithheldPatchOfClaimsIsForgottenOnceTheClaimsAreGone(t *testing.T) {
+func TestPostponedPatchOfClaimsIsForgottenOnceTheClaimsAreGone(t *testing.T) {
 	for name, isPatched := range map[string]bool{"the operator has dropped them": true, "a user has removed them": false} {
 		t.Run(name, func(t *testing.T) {
 			user := withDeniedPatch(t)
@@ -95,7 +95,7 @@ func TestWithheldPatchOfClaimsIsForgottenOnceTheClaimsAreGone(t *testing.T) {
 	}
 }
 
-func TestReleaseDuringAPauseGoesOutDespiteAWithheldPatchOfClaims(t *testing.T) {
+func TestReleaseDuringAPauseGoesOutDespiteAPostponedPatchOfClaims(t *testing.T) {
 	for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
 		t.Run(string(policy), func(t *testing.T) {
 			user := withDeniedPatch(t)
@@ -114,7 +114,7 @@ func TestReleaseDuringAPauseGoesOutDespiteAWithheldPatchOfClaims(t *testing.T) {
 }
 
 // The patch could replace the pods.
-func TestWithheldPatchOfClaimsIsNotSentForADeniedRelease(t *testing.T) {
+func TestPostponedPatchOfClaimsIsNotSentForADeniedRelease(t *testing.T) {
 	user := withDeniedPatch(t)
 	user.s.fails["try Deployment"] = fixture.DeniedByAdmissionPolicy()
 	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.MinReadySeconds = 5 })
