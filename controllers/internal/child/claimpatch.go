@@ -44,7 +44,7 @@ func (s *Set) sendClaimPatch(ctx context.Context, c *child, patch claimPatch) er
 	}
 	s.observe(c, patched)
 	c.sentRequest()
-	c.claimsEnded()
+	c.forgetPostponedPatch()
 	return nil
 }
 

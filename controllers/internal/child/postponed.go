@@ -39,8 +39,8 @@ func (s *Set) loadPostponedPatch(c *child) {
 	c.postponed = patch
 }
 
-// claimsEnded records that a child needs no patch any more.
-func (c *child) claimsEnded() {
+// forgetPostponedPatch records that a child needs no patch any more.
+func (c *child) forgetPostponedPatch() {
 	c.postponed = nil
 	c.mem.postponed.last = nil
 }
