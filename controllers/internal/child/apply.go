@@ -23,7 +23,7 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	}
 
 	// Adapt the plan to the running pods: a Service keeps reaching them, and the values that admission has chosen stay.
-	plan, err := s.bridge(c, c.plan)
+	plan, err := s.planInterimService(c, c.plan)
 	if err != nil {
 		return err
 	}
