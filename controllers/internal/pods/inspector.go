@@ -22,6 +22,21 @@ import (
 	"mycompany.io/application-operator/controllers/internal/oversized"
 )
 
+// The operator does not watch pods. It lists them on two schedules:
+//
+//   - To find the cause of unavailable pods, once the Deployment has stopped making progress (Memory.next).
+//   - To check for a crash, after a revision that has just rolled out has lost available pods (Memory.drops).
+//
+// For example, a rollout stops because its image cannot be pulled:
+//
+//	since the last progress   Inspect
+//	0 to 14 s                 sends no request, and returns ""
+//	15 s                      lists the pods, and returns the failed pull as the cause
+//	16 to 44 s                sends no request, and returns the same cause
+//	45 s, 105 s, 225 s, ...   lists the pods again
+//
+// A reconcile calls CountAvailabilityDrops, and then Inspect. Only after both are HasCrashed, CrashCause and Next up to date.
+
 const (
 	// grace is how long a Deployment may make no progress before its pods are listed. The interval between lists then
 	// doubles, up to maxInterval.
@@ -51,7 +66,7 @@ type Memory struct {
 	isCrashLoop bool
 
 	drops availabilityDrops
-	// hasCrashed is set if the last call of Cause has found that the pods have stopped serving.
+	// hasCrashed is set if the last call of Inspect has found that the pods have stopped serving.
 	hasCrashed bool
 }
 
@@ -65,13 +80,13 @@ func (m *Memory) Next() time.Time {
 	return m.next
 }
 
-// CountAvailabilityDrops watches the available pods of a revision that has just rolled out. Call it before Cause, with the revision 0 if
+// CountAvailabilityDrops watches the available pods of a revision that has just rolled out. Call it before Inspect, with the revision 0 if
 // there is no such revision. The Deployment may then be nil.
 func (m *Memory) CountAvailabilityDrops(deployment *appsv1.Deployment, revision int64, now time.Time) {
 	m.drops.observe(deployment, revision, now)
 }
 
-// HasCrashed reports whether the last calls of CountAvailabilityDrops and Cause have found that the pods have stopped serving.
+// HasCrashed reports whether the last calls of CountAvailabilityDrops and Inspect have found that the pods have stopped serving.
 func (m *Memory) HasCrashed() bool { return m.hasCrashed || m.drops.keepFlapping() }
 
 // CrashCause returns why the pods have stopped serving if HasCrashed is true, or "" if no list has shown that.
@@ -103,21 +118,21 @@ func progressTime(deployment *appsv1.Deployment, now time.Time) time.Time {
 	return now
 }
 
-// Cause returns why pods of a Deployment, which may be nil, are unavailable. It is empty while the Deployment makes progress, and if the
-// pods cannot be listed.
+// Inspect lists the pods of a Deployment, which may be nil, if either schedule is due. It returns the last known cause of unavailable
+// pods, which is empty while the Deployment makes progress, and if the pods cannot be listed.
 //
-// WasFailing is set if the stored status reports an unfinished rollout of the current spec. A new process then inspects at once, so that it
+// wasFailing is set if the stored status reports an unfinished rollout of the current spec. A new process then inspects at once, so that it
 // does not remove the cause from the status.
-func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, wasFailing bool, now time.Time) string {
+func (m *Memory) Inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, wasFailing bool, now time.Time) string {
 	m.hasCrashed = false
-	isDue := m.schedule(deployment, wasFailing, now)
-	isAfterDrop := m.drops.takeDue(now)
-	if !isDue && !isAfterDrop {
+	isCauseDue := m.scheduleCause(deployment, wasFailing, now)
+	isCrashCheckDue := m.drops.takeDue(now)
+	if !isCauseDue && !isCrashCheckDue {
 		return m.cause
 	}
 
-	// Every list can show a crash, but only a scheduled one updates the cause.
-	found, err := inspect(ctx, api, deployment, now)
+	// Every list can show a crash, but the cause changes only on its own schedule.
+	found, err := listPods(ctx, api, deployment, now)
 	if err != nil {
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
 	} else {
@@ -127,7 +142,7 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 			m.drops.cause = cmp.Or(found.cause.Summary, m.drops.cause)
 		}
 	}
-	if !isDue {
+	if !isCauseDue {
 		return m.cause
 	}
 
@@ -143,8 +158,8 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 	return m.cause
 }
 
-// schedule records the progress of a Deployment, and reports whether the cause of its unavailable pods is to be sought now.
-func (m *Memory) schedule(deployment *appsv1.Deployment, wasFailing bool, now time.Time) (isDue bool) {
+// scheduleCause records the progress of a Deployment, and reports whether the cause of its unavailable pods is to be sought now.
+func (m *Memory) scheduleCause(deployment *appsv1.Deployment, wasFailing bool, now time.Time) (isCauseDue bool) {
 	if deployment == nil || deployment.Status.UnavailableReplicas == 0 {
 		*m = Memory{seen: true, drops: m.drops}
 		return false
@@ -174,8 +189,8 @@ type inspection struct {
 	changesIn time.Duration
 }
 
-// inspect lists the pods of a Deployment page by page, until it finds an active one that fails.
-func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found inspection, err error) {
+// listPods reads the pods of a Deployment page by page, until it finds an active one that fails.
+func listPods(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found inspection, err error) {
 	selector, err := selectorOf(deployment)
 	if err != nil {
 		return found, err

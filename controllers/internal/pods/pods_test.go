@@ -151,7 +151,7 @@ func TestOnlyTheDeploymentsOwnPodsCount(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			deployment := unavailableDeployment()
 			deployment.Spec.Replicas = new(int32(3))
-			found, err := inspect(t.Context(), &pager{pods: c.pods}, deployment, start)
+			found, err := listPods(t.Context(), &pager{pods: c.pods}, deployment, start)
 			if err != nil || !strings.HasPrefix(found.cause.Summary, "container app ") {
 				t.Errorf("got the cause %q, and error %v", found.cause.Summary, err)
 			}
@@ -174,7 +174,7 @@ func TestPodsAreListedWithBackOff(t *testing.T) {
 	var mem Memory
 	expect := func(seconds int, hasCause bool, lists int) {
 		t.Helper()
-		cause := mem.Cause(t.Context(), api, deployment, true, start.Add(time.Duration(seconds)*time.Second))
+		cause := mem.Inspect(t.Context(), api, deployment, true, start.Add(time.Duration(seconds)*time.Second))
 		if (cause != "") != hasCause || len(api.selectors) != lists {
 			t.Fatalf("after %d s: cause %q after %d lists", seconds, cause, len(api.selectors))
 		}
@@ -212,7 +212,7 @@ func unavailableDeployment() *appsv1.Deployment {
 func TestOperatorNamesCauseOfEveryKnownFailure(t *testing.T) {
 	for _, failure := range podstatuses.Failures(start) {
 		var mem Memory
-		if got := mem.Cause(t.Context(), &lister{pods: failure.Pods}, unavailableDeployment(), true, start); got != failure.Cause {
+		if got := mem.Inspect(t.Context(), &lister{pods: failure.Pods}, unavailableDeployment(), true, start); got != failure.Cause {
 			t.Errorf("%s:\ngot  %s\nwant %s", failure.Name, got, failure.Cause)
 		}
 	}
@@ -222,11 +222,11 @@ func TestPodsAreListedAgainOnceContainerHasHadTimeToStart(t *testing.T) {
 	const recording = "just-started-after-slow-creation" // the container has run for five seconds
 	api := &lister{pods: []corev1.Pod{{Status: podstatuses.Load(recording, start)}}}
 	var mem Memory
-	if got := mem.Cause(t.Context(), api, unavailableDeployment(), true, start); got != "" || mem.Next().Sub(start) != 10*time.Second {
+	if got := mem.Inspect(t.Context(), api, unavailableDeployment(), true, start); got != "" || mem.Next().Sub(start) != 10*time.Second {
 		t.Errorf("got %q, and the next inspection is due in %s", got, mem.Next().Sub(start))
 	}
 	due := mem.Next()
-	if got := mem.Cause(t.Context(), api, unavailableDeployment(), true, due); got != podstatuses.Cause(recording) || mem.Next().Sub(due) <= grace {
+	if got := mem.Inspect(t.Context(), api, unavailableDeployment(), true, due); got != podstatuses.Cause(recording) || mem.Next().Sub(due) <= grace {
 		t.Errorf("got %q, and the next inspection is due in %s", got, mem.Next().Sub(due))
 	}
 }
@@ -239,7 +239,7 @@ func TestFailingHookStaysReportedDuringBackOff(t *testing.T) {
 	} {
 		pod := podWith(t, container("restartCount: 2, lastState: {terminated: {exitCode: "+c.exitCode+"}}, state: {waiting: {reason: "+c.reason+"}}"))
 		pod.Spec.Containers = []corev1.Container{{Name: "app", Lifecycle: &corev1.Lifecycle{PostStart: &corev1.LifecycleHandler{}}}}
-		if got := mem.Cause(t.Context(), &lister{pods: []corev1.Pod{pod}}, unavailableDeployment(), true, now); !strings.Contains(got, c.want) {
+		if got := mem.Inspect(t.Context(), &lister{pods: []corev1.Pod{pod}}, unavailableDeployment(), true, now); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: got %q", c, got)
 		}
 		now = mem.Next()
@@ -254,7 +254,7 @@ func TestGracePeriodStartsAtRecentProgress(t *testing.T) {
 			{Type: appsv1.DeploymentProgressing, LastUpdateTime: metav1.NewTime(start.Add(-time.Duration(age) * time.Second))},
 		}
 		var mem Memory
-		mem.Cause(t.Context(), &lister{}, deployment, false, start)
+		mem.Inspect(t.Context(), &lister{}, deployment, false, start)
 		if got := mem.Next().Sub(start); got.Seconds() != want {
 			t.Errorf("progress %d s ago: the inspection is due in %s, want %g s", age, got, want)
 		}
@@ -265,13 +265,13 @@ func TestCrashLoopStaysReportedWhileOnePodIsBrieflyAvailable(t *testing.T) {
 	api := &lister{pods: []corev1.Pod{{Status: podstatuses.Load("crash-loop", start)}}}
 	deployment := unavailableDeployment()
 	var mem Memory
-	want := mem.Cause(t.Context(), api, deployment, true, start)
+	want := mem.Inspect(t.Context(), api, deployment, true, start)
 	deployment.Status.AvailableReplicas = 1
-	if got := mem.Cause(t.Context(), api, deployment, true, start.Add(time.Second)); got != want || want == "" {
+	if got := mem.Inspect(t.Context(), api, deployment, true, start.Add(time.Second)); got != want || want == "" {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	api.pods = nil
-	if got := mem.Cause(t.Context(), api, deployment, true, start.Add(time.Second+grace)); got != "" {
+	if got := mem.Inspect(t.Context(), api, deployment, true, start.Add(time.Second+grace)); got != "" {
 		t.Errorf("after the recovery, got %q", got)
 	}
 }
@@ -295,7 +295,7 @@ func (l *crowdedLister) List(_ context.Context, list client.ObjectList, options 
 
 func TestPagesOfEvictedPodsDoNotHideActivePod(t *testing.T) {
 	api := &crowdedLister{evicted: podWith(t, "phase: Failed, reason: Evicted"), active: podWith(t, container(pulling))}
-	if got, err := inspect(t.Context(), api, unavailableDeployment(), start); err != nil || !strings.Contains(got.cause.Summary, "cannot pull") {
+	if got, err := listPods(t.Context(), api, unavailableDeployment(), start); err != nil || !strings.Contains(got.cause.Summary, "cannot pull") {
 		t.Errorf("got %q, %v", got.cause.Summary, err)
 	}
 }
@@ -362,7 +362,7 @@ func TestNewRevisionCountsAsCrashedOnceItsPodsStopServing(t *testing.T) {
 				wasDue := !mem.Next().IsZero() && !mem.Next().After(now)
 				before := len(api.selectors)
 				mem.CountAvailabilityDrops(d, revision, now)
-				mem.Cause(t.Context(), api, d, false, now)
+				mem.Inspect(t.Context(), api, d, false, now)
 				if want := c.crashed && n == len(c.steps)-1; len(api.selectors) != s.lists || mem.HasCrashed() != want {
 					t.Fatalf("after %d seconds: %d lists, crashed: %t", s.second, len(api.selectors), mem.HasCrashed())
 				}
