@@ -20,8 +20,8 @@ const (
 // maxMessage is the CRD's limit on the message of a condition, in bytes.
 const maxMessage = 32768
 
-// state is the content of a condition. It has no timestamps, counters or resource versions, so it changes only with its cause.
-type state struct {
+// conditionState is the content of a condition. It has no timestamps, counters or resource versions, so it changes only with its cause.
+type conditionState struct {
 	status  metav1.ConditionStatus
 	reason  string
 	message string
@@ -35,7 +35,7 @@ type state struct {
 	stalled bool
 }
 
-func (s state) isTrue() bool { return s.status == trueStatus }
+func (s conditionState) isTrue() bool { return s.status == trueStatus }
 
 // falseOf returns Unknown for Unknown, and False otherwise.
 func falseOf(status metav1.ConditionStatus) metav1.ConditionStatus {
@@ -46,7 +46,7 @@ func falseOf(status metav1.ConditionStatus) metav1.ConditionStatus {
 }
 
 // conditionOf builds a condition from a state. The transition time changes only when the condition's status does.
-func conditionOf(app *v1alpha1.Application, conditionType string, s state, now time.Time) metav1.Condition {
+func conditionOf(app *v1alpha1.Application, conditionType string, s conditionState, now time.Time) metav1.Condition {
 	transition := metav1.NewTime(now).Rfc3339Copy()
 	if previous := meta.FindStatusCondition(app.Status.Conditions, conditionType); previous != nil &&
 		previous.Status == s.status && !previous.LastTransitionTime.IsZero() {
@@ -74,7 +74,7 @@ func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) 
 
 // conditionsWithoutSync returns the conditions of an Application whose children are not reconciled, because it is being
 // deleted or an earlier step failed. Available and Reachable keep their last values.
-func conditionsWithoutSync(app *v1alpha1.Application, s state, now time.Time) []metav1.Condition {
+func conditionsWithoutSync(app *v1alpha1.Application, s conditionState, now time.Time) []metav1.Condition {
 	conditions := []metav1.Condition{conditionOf(app, v1alpha1.ConditionReady, s, now), conditionOf(app, v1alpha1.ConditionSynced, s, now)}
 	for _, conditionType := range []string{v1alpha1.ConditionAvailable, v1alpha1.ConditionReachable} {
 		if last := meta.FindStatusCondition(app.Status.Conditions, conditionType); last != nil {

@@ -17,7 +17,7 @@ import (
 func OfDeletion(app *v1alpha1.Application, children []ownership.Object, now time.Time) v1alpha1.ApplicationStatus {
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
-	terminating := state{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
+	terminating := conditionState{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
 	status.Conditions = conditionsWithoutSync(app, terminating, now)
 	status.Message = printable.Line(terminating.message, maxMessage)
 	status.ObservedGeneration = app.Generation

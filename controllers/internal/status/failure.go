@@ -14,7 +14,7 @@ import (
 
 // OfFailure returns the status after a failure to set the finalizer or to orphan a child. A transient error is not reported.
 func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time) (v1alpha1.ApplicationStatus, bool) {
-	sync := state{status: falseStatus}
+	sync := conditionState{status: falseStatus}
 	switch failed.Outcome {
 	case outcome.Conflict:
 		sync.reason = v1alpha1.ReasonFieldConflict

@@ -21,7 +21,7 @@ const maxListedFields = 8
 const somePodsUnavailable = "Enough pods are still available, but some are not: "
 
 // withPodFailure adds the sentence on unavailable pods to a message. A blocked update comes first, since it may be the fix.
-func withPodFailure(message, failure string, sync state) string {
+func withPodFailure(message, failure string, sync conditionState) string {
 	if sync.isTrue() {
 		return sentences(failure, message)
 	}
@@ -31,7 +31,7 @@ func withPodFailure(message, failure string, sync state) string {
 const beforeCommand = ". To end the conflict with the plugin, run "
 
 // render returns a message of at most limit bytes. The command is never truncated, and is last, so that no full stop is copied with it.
-func (s state) render(limit int) string {
+func (s conditionState) render(limit int) string {
 	if s.command == "" {
 		return printable.Line(s.message, limit)
 	}
@@ -40,12 +40,12 @@ func (s state) render(limit int) string {
 }
 
 // splitCommand is the inverse of render, for the callers that have only a condition.
-func splitCommand(app *v1alpha1.Application, message string) state {
+func splitCommand(app *v1alpha1.Application, message string) conditionState {
 	command := resolveCommand(app)
 	if text, found := strings.CutSuffix(message, beforeCommand+command); found {
-		return state{message: text, command: command}
+		return conditionState{message: text, command: command}
 	}
-	return state{message: message}
+	return conditionState{message: message}
 }
 
 func resolveCommand(app *v1alpha1.Application) string {

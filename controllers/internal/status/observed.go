@@ -16,7 +16,7 @@ type observed struct {
 	warnings string
 	// address, if set, replaces the address of the Service. unreachable, if set, replaces the condition Reachable.
 	address     string
-	unreachable state
+	unreachable conditionState
 }
 
 func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all observed) {
@@ -27,7 +27,7 @@ func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all 
 		result := resultOf(results, row.Kind, row.Name(app))
 		if result.Live == nil {
 			if row.IsEntrance {
-				all.unreachable = state{status: falseStatus, reason: v1alpha1.ReasonRouteMissing, message: result.Describe() + " " + isMissing}
+				all.unreachable = conditionState{status: falseStatus, reason: v1alpha1.ReasonRouteMissing, message: result.Describe() + " " + isMissing}
 			}
 			continue
 		}
@@ -35,7 +35,7 @@ func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all 
 		o := row.Observe(result.Live, deployment)
 		switch {
 		case o.Unreachable != "":
-			all.unreachable = state{status: falseStatus, reason: o.Unreachable, message: result.Describe() + " " + o.Warning}
+			all.unreachable = conditionState{status: falseStatus, reason: o.Unreachable, message: result.Describe() + " " + o.Warning}
 		case o.Warning != "":
 			all.warnings = sentences(all.warnings, result.Describe()+" "+o.Warning)
 		}

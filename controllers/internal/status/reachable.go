@@ -15,15 +15,15 @@ import (
 )
 
 // reachableState returns the condition Reachable from the results of the Deployment and the Service.
-func reachableState(pods, ports *outcome.Result) state {
+func reachableState(pods, ports *outcome.Result) conditionState {
 	deployment, _ := pods.Live.(*appsv1.Deployment)
 	service, _ := ports.Live.(*corev1.Service)
-	is := func(reason, message string) state {
-		return state{status: falseStatus, reason: reason, message: ports.Describe() + " " + message}
+	is := func(reason, message string) conditionState {
+		return conditionState{status: falseStatus, reason: reason, message: ports.Describe() + " " + message}
 	}
 	switch {
 	case pods.ReadFailed || ports.ReadFailed:
-		return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
+		return conditionState{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
 	case service == nil:
 		return is(v1alpha1.ReasonServiceMissing, isMissing)
 	case deployment == nil:
@@ -33,7 +33,7 @@ func reachableState(pods, ports *outcome.Result) state {
 	// During a rollout, the Service has to reach the pods that are available, which may be only the old ones.
 	if missed := missedBy(service, &deployment.Spec.Template); missed != nil {
 		if pods.OldPods == nil && ports.Bridged {
-			return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,
+			return conditionState{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,
 				message: ports.Describe() + " does not reach the new pods yet, and the old ones are unknown"}
 		}
 		if pods.OldPods == nil || missedBy(service, pods.OldPods) != nil {
@@ -52,7 +52,7 @@ func reachableState(pods, ports *outcome.Result) state {
 	if isAtZero(pods) {
 		message = fmt.Sprintf("%s has no pod to reach, because %s is scaled to zero", ports.Describe(), pods.Describe())
 	}
-	return state{status: trueStatus, reason: v1alpha1.ReasonReachable, message: message}
+	return conditionState{status: trueStatus, reason: v1alpha1.ReasonReachable, message: message}
 }
 
 const isMissing = "does not exist, or does not belong to this Application: the condition Synced says why"
@@ -60,9 +60,9 @@ const isMissing = "does not exist, or does not belong to this Application: the c
 // outage says why a Service misses the pods. The finding is a sentence without its subject, and the remedy may be empty.
 type outage struct{ reason, finding, remedy string }
 
-func (o *outage) stateOf(service *outcome.Result) state {
+func (o *outage) stateOf(service *outcome.Result) conditionState {
 	finding := service.Describe() + " " + o.finding
-	s := state{status: falseStatus, reason: o.reason, message: finding, outage: finding}
+	s := conditionState{status: falseStatus, reason: o.reason, message: finding, outage: finding}
 	if o.remedy != "" {
 		s.message += ": " + o.remedy
 	}

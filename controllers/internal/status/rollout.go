@@ -20,9 +20,9 @@ import (
 // rollout is the state of the pods, as the Deployment reports it.
 type rollout struct {
 	// progress is True once the Deployment has rolled out.
-	progress state
+	progress conditionState
 	// available is the Deployment's own Available condition.
-	available state
+	available conditionState
 	// hasEnoughPods is set if the Deployment is available, and has at least one available pod.
 	hasEnoughPods bool
 	// outdated is set if the Deployment controller has not observed the current generation.
@@ -35,7 +35,7 @@ type rollout struct {
 
 // unknownRollout returns the rollout of a Deployment that could not be read.
 func unknownRollout() rollout {
-	s := state{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown,
+	s := conditionState{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown,
 		message: "The Deployment of this Application cannot be read: the condition Synced says why"}
 	return rollout{progress: s, available: s, unknown: true}
 }
@@ -44,7 +44,7 @@ func unknownRollout() rollout {
 func observeRollout(live ownership.Object) rollout {
 	deployment, ok := live.(*appsv1.Deployment)
 	if !ok {
-		missing := state{status: falseStatus, reason: v1alpha1.ReasonDeploymentMissing, message: "There is no Deployment of this Application"}
+		missing := conditionState{status: falseStatus, reason: v1alpha1.ReasonDeploymentMissing, message: "There is no Deployment of this Application"}
 		return rollout{progress: missing, available: missing}
 	}
 	s := progress(deployment)
@@ -58,13 +58,13 @@ func observeRollout(live ownership.Object) rollout {
 	}
 }
 
-func availability(deployment *appsv1.Deployment) state {
+func availability(deployment *appsv1.Deployment) conditionState {
 	reported := deploymentCondition(deployment, appsv1.DeploymentAvailable)
 	if reported == nil {
-		return state{status: unknown, reason: v1alpha1.ReasonAvailabilityUnknown,
+		return conditionState{status: unknown, reason: v1alpha1.ReasonAvailabilityUnknown,
 			message: fmt.Sprintf("Deployment %s has not reported yet", deployment.Name)}
 	}
-	s := state{status: metav1.ConditionStatus(reported.Status), reason: reported.Reason, message: reported.Message}
+	s := conditionState{status: metav1.ConditionStatus(reported.Status), reason: reported.Reason, message: reported.Message}
 	// The API server validates the Application's conditions, but not the Deployment's. One invalid reason would block the whole status.
 	if s.status != trueStatus && s.status != falseStatus {
 		s.status = unknown
@@ -80,9 +80,9 @@ var validReason = regexp.MustCompile(`^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$`)
 
 const maxReason = 1024
 
-func progress(deployment *appsv1.Deployment) state {
+func progress(deployment *appsv1.Deployment) conditionState {
 	r := podhealth.RolloutOf(deployment)
-	s := state{status: falseStatus, reason: r.Reason}
+	s := conditionState{status: falseStatus, reason: r.Reason}
 	text := r.Step
 	switch {
 	case r.Reason == v1alpha1.ReasonRolledOut:

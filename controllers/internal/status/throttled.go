@@ -15,9 +15,9 @@ import (
 
 // withThrottling replaces the condition Synced by Throttled if there is a cause. The cause lasts until the budget has
 // recovered, so the condition does not flap.
-func withThrottling(throttling string, s state) state {
+func withThrottling(throttling string, s conditionState) conditionState {
 	if throttling != "" {
-		return state{status: falseStatus, reason: v1alpha1.ReasonThrottled, message: throttling, hint: s.hint}
+		return conditionState{status: falseStatus, reason: v1alpha1.ReasonThrottled, message: throttling, hint: s.hint}
 	}
 	return s
 }

@@ -56,7 +56,7 @@ func TestThrottlingCauseNamesLikelyWriter(t *testing.T) {
 
 // While the budget is exhausted, Throttled replaces other failures, so that the condition does not flap.
 func TestThrottlingReplacesOtherFailures(t *testing.T) {
-	failed := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, message: "no", stalled: true}
+	failed := conditionState{status: falseStatus, reason: v1alpha1.ReasonInvalid, message: "no", stalled: true}
 	if got := withThrottling("", failed); got.reason != failed.reason {
 		t.Errorf("without throttling: %+v", got)
 	}

@@ -10,7 +10,7 @@ import (
 // OfUnread returns the status of an Application that cannot be read whole, for the given cause. The status of its children
 // keeps its last value. It has no conflicts, because the desired fields are not known.
 func OfUnread(app *v1alpha1.Application, cause string, now time.Time) v1alpha1.ApplicationStatus {
-	sync := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, stalled: true, message: "The children are not updated, because " + cause}
+	sync := conditionState{status: falseStatus, reason: v1alpha1.ReasonInvalid, stalled: true, message: "The children are not updated, because " + cause}
 	stalled, _ := stalledState(sync, rollout{})
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
