@@ -15,42 +15,43 @@ import (
 )
 
 // reachableState returns the condition Reachable from the results of the Deployment and the Service.
-func reachableState(pods, ports *outcome.Result) conditionState {
-	deployment, _ := pods.Live.(*appsv1.Deployment)
-	service, _ := ports.Live.(*corev1.Service)
+func reachableState(deployment, service *outcome.Result) conditionState {
+	liveDeployment, _ := deployment.Live.(*appsv1.Deployment)
+	liveService, _ := service.Live.(*corev1.Service)
 	is := func(reason, message string) conditionState {
-		return conditionState{status: falseStatus, reason: reason, message: ports.Describe() + " " + message}
+		return conditionState{status: falseStatus, reason: reason, message: service.Describe() + " " + message}
 	}
 	switch {
-	case pods.ReadFailed || ports.ReadFailed:
-		return conditionState{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
-	case service == nil:
+	case deployment.ReadFailed || service.ReadFailed:
+		return conditionState{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,
+			message: "A child cannot be read: the condition Synced says why"}
+	case liveService == nil:
 		return is(v1alpha1.ReasonServiceMissing, isMissing)
-	case deployment == nil:
+	case liveDeployment == nil:
 		return is(v1alpha1.ReasonDeploymentMissing, "reaches no pods, because this Application has no Deployment: the condition Synced says why")
 	}
 
 	// During a rollout, the Service has to reach the pods that are available, which may be only the old ones.
-	if missed := missedBy(service, &deployment.Spec.Template); missed != nil {
-		if pods.OldPods == nil && ports.Bridged {
+	if missed := missedBy(liveService, &liveDeployment.Spec.Template); missed != nil {
+		if deployment.OldPods == nil && service.Bridged {
 			return conditionState{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,
-				message: ports.Describe() + " does not reach the new pods yet, and the old ones are unknown"}
+				message: service.Describe() + " does not reach the new pods yet, and the old ones are unknown"}
 		}
-		if pods.OldPods == nil || missedBy(service, pods.OldPods) != nil {
-			return missed.stateOf(ports)
+		if deployment.OldPods == nil || missedBy(liveService, deployment.OldPods) != nil {
+			return missed.stateOf(service)
 		}
-	} else if pods.OldPods != nil {
-		if missed := missedWhileOld(service, pods.OldPods); missed != nil {
-			return missed.stateOf(ports)
+	} else if deployment.OldPods != nil {
+		if missed := missedWhileOld(liveService, deployment.OldPods); missed != nil {
+			return missed.stateOf(service)
 		}
 	}
-	if addressOf(service) == "" {
+	if addressOf(liveService) == "" {
 		return is(v1alpha1.ReasonLoadBalancerPending,
 			"has no address yet, because its load balancer is pending: the Events of the Service show the progress")
 	}
-	message := ports.Describe() + " reaches the pods on each of its ports"
-	if isAtZero(pods) {
-		message = fmt.Sprintf("%s has no pod to reach, because %s is scaled to zero", ports.Describe(), pods.Describe())
+	message := service.Describe() + " reaches the pods on each of its ports"
+	if isAtZero(deployment) {
+		message = fmt.Sprintf("%s has no pod to reach, because %s is scaled to zero", service.Describe(), deployment.Describe())
 	}
 	return conditionState{status: trueStatus, reason: v1alpha1.ReasonReachable, message: message}
 }
