@@ -64,9 +64,9 @@ func conditionOf(app *v1alpha1.Application, conditionType string, s conditionSta
 
 // availableCondition returns the condition Available. It keeps its previous observedGeneration until the Deployment
 // controller has observed the change, so that kubectl wait does not accept an outdated value.
-func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) metav1.Condition {
-	available := conditionOf(app, v1alpha1.ConditionAvailable, work.available, now)
-	if previous := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionAvailable); previous != nil && work.outdated {
+func availableCondition(app *v1alpha1.Application, rollout rolloutState, now time.Time) metav1.Condition {
+	available := conditionOf(app, v1alpha1.ConditionAvailable, rollout.available, now)
+	if previous := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionAvailable); previous != nil && rollout.outdated {
 		available.ObservedGeneration = previous.ObservedGeneration
 	}
 	return available

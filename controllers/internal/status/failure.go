@@ -35,7 +35,7 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	addConflicts(&status, v1alpha1.Kind, app.Name, failed.Conflicts)
 	status.Conditions = conditionsWithoutSync(app, sync, now)
 	status.Message = printable.Line(sync.message, maxMessage)
-	if stalled, ok := stalledState(sync, rollout{}); ok {
+	if stalled, ok := stalledState(sync, rolloutState{}); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
 	status.Phase = v1alpha1.PhaseFailed

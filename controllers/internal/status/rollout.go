@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// rollout is the state of the pods, as the Deployment reports it.
-type rollout struct {
+// rolloutState is the state of the pods, as the Deployment reports it.
+type rolloutState struct {
 	// progress is True once the Deployment has rolled out.
 	progress conditionState
 	// available is the Deployment's own Available condition.
@@ -34,22 +34,22 @@ type rollout struct {
 }
 
 // unknownRollout returns the rollout of a Deployment that could not be read.
-func unknownRollout() rollout {
+func unknownRollout() rolloutState {
 	s := conditionState{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown,
 		message: "The Deployment of this Application cannot be read: the condition Synced says why"}
-	return rollout{progress: s, available: s, unknown: true}
+	return rolloutState{progress: s, available: s, unknown: true}
 }
 
 // observeRollout returns the rollout of a Deployment, which is nil if it does not exist.
-func observeRollout(live ownership.Object) rollout {
+func observeRollout(live ownership.Object) rolloutState {
 	deployment, ok := live.(*appsv1.Deployment)
 	if !ok {
 		missing := conditionState{status: falseStatus, reason: v1alpha1.ReasonDeploymentMissing, message: "There is no Deployment of this Application"}
-		return rollout{progress: missing, available: missing}
+		return rolloutState{progress: missing, available: missing}
 	}
 	s := progress(deployment)
 	available := availability(deployment)
-	return rollout{
+	return rolloutState{
 		progress:      s,
 		available:     available,
 		hasEnoughPods: available.isTrue() && deployment.Status.AvailableReplicas > 0,

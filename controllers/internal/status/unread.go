@@ -11,7 +11,7 @@ import (
 // keeps its last value. It has no conflicts, because the desired fields are not known.
 func OfUnread(app *v1alpha1.Application, cause string, now time.Time) v1alpha1.ApplicationStatus {
 	sync := conditionState{status: falseStatus, reason: v1alpha1.ReasonInvalid, stalled: true, message: "The children are not updated, because " + cause}
-	stalled, _ := stalledState(sync, rollout{})
+	stalled, _ := stalledState(sync, rolloutState{})
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
 	status.Conditions = append(conditionsWithoutSync(app, sync, now), conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
