@@ -9,12 +9,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// untracked is a client that writes the optional kinds without read-your-writes consistency, which would start an
+// optionalKindsClient writes the optional kinds without read-your-writes consistency, which would start an
 // informer in the manager's cache. A stale read of such a child costs at most one request, which fails on its
 // resourceVersion.
-type untracked struct{ client.Client }
+type optionalKindsClient struct{ client.Client }
 
-func (c untracked) isOptional(object runtime.Object) bool {
+func (c optionalKindsClient) isOptional(object runtime.Object) bool {
 	kind, err := c.GroupVersionKindFor(object)
 	return err == nil && isOptional(kind.Kind)
 }
@@ -25,7 +25,7 @@ func isOptional(kind string) bool {
 }
 
 // Apply implements client.Writer.
-func (c untracked) Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error {
+func (c optionalKindsClient) Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error {
 	if typed, hasKind := config.(interface{ GetKind() *string }); hasKind && isOptional(*typed.GetKind()) {
 		options = append(options, client.DisableReadYourWritesConsistency)
 	}
@@ -35,7 +35,7 @@ func (c untracked) Apply(ctx context.Context, config runtime.ApplyConfiguration,
 // Patch implements client.Writer.
 //
 //nolint:forbidigo // it passes the caller's patch on
-func (c untracked) Patch(ctx context.Context, object client.Object, patch client.Patch, options ...client.PatchOption) error {
+func (c optionalKindsClient) Patch(ctx context.Context, object client.Object, patch client.Patch, options ...client.PatchOption) error {
 	if c.isOptional(object) {
 		options = append(options, client.DisableReadYourWritesConsistency)
 	}
@@ -43,7 +43,7 @@ func (c untracked) Patch(ctx context.Context, object client.Object, patch client
 }
 
 // Delete implements client.Writer.
-func (c untracked) Delete(ctx context.Context, object client.Object, options ...client.DeleteOption) error {
+func (c optionalKindsClient) Delete(ctx context.Context, object client.Object, options ...client.DeleteOption) error {
 	if c.isOptional(object) {
 		options = append(options, client.DisableReadYourWritesConsistency)
 	}
