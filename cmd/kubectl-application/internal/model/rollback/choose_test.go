@@ -242,6 +242,30 @@ func TestRollbackChoosesARevisionOrRefuses(t *testing.T) {
 			world:   world{spec: "image: c, conflictPolicy: Yield", edited: "image: fix"},
 			want:    "refuses a hotfix, and offers 2",
 		},
+		{
+			name:    "a previous release that differs beyond a yielded hotfix is restored",
+			history: []release{{spec: "image: a, args: [old]"}, b, c},
+			world:   world{spec: "image: b, conflictPolicy: Yield", edited: "image: c"},
+			want:    "restores 1",
+		},
+		{
+			name:    "a previous release that cannot be restored is not skipped behind a yielded hotfix",
+			history: []release{a, {spec: "image: b, port: 80"}, {spec: "image: c, port: 80"}},
+			world:   world{spec: "image: b, port: 80, expose: ClusterIP, conflictPolicy: Yield", edited: "image: c, port: 80"},
+			want:    "refuses: .*to revision 1: .*no port for spec.port.*",
+		},
+		{
+			name:    "a blocking hotfix ends the search for an older release",
+			history: []release{{spec: "image: a, args: [old]"}, a, b.unrecorded(), c.unrecorded()},
+			world:   world{spec: "image: b", applied: "image: b", edited: "image: c"},
+			want:    "refuses a hotfix.*",
+		},
+		{
+			name:    "a held-back spec that is older than the history is undone",
+			history: []release{a.unrecorded(), b},
+			world:   world{spec: "image: a, paused: true", applied: "image: b"},
+			want:    "restores 2",
+		},
 
 		// Zero replicas.
 		{

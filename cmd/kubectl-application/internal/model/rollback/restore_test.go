@@ -290,7 +290,10 @@ func TestRollbackLeavesOutValuesThatAreNotFromASpec(t *testing.T) {
 		},
 		"limit that admission fills in":   {world: world{spec: "image: new", admitted: inMain("resources: {limits: {memory: 1Gi}}")}, old: "image: old", more: inMain("resources: {limits: {memory: 1Gi}}")},
 		"limit that the earlier spec set": {world: world{spec: "image: new", admitted: inMain("resources: {limits: {memory: 1Gi}}")}, old: "image: old, resources: {limits: {memory: 4Gi}}"},
-		"registry mirror":                 {world: world{spec: "image: new", admitted: inMain("image: mirror/new")}, old: "image: old", more: inMain("image: mirror/old")},
+		"digest that admission has pinned since": {
+			world: world{spec: "image: a", admitted: inMain("image: a@sha256:2")}, old: "image: a", differences: []string{".image"},
+		},
+		"registry mirror": {world: world{spec: "image: new", admitted: inMain("image: mirror/new")}, old: "image: old", more: inMain("image: mirror/old")},
 		"pinned digest": {
 			world: world{spec: "image: new", admitted: inMain("image: new@sha256:2")}, old: "image: old", more: inMain("image: old@sha256:1"), want: "image: old@sha256:1",
 		},
@@ -503,5 +506,40 @@ func TestLastAppliedConfigurationGainsNoFieldsOfOtherManagers(t *testing.T) {
 		parse(t, "{image: old, command: [c], resources: {limits: {cpu: 1}}}"), false)
 	if diff := gocmp.Diff(parse(t, "{image: old, command: [c]}"), got); diff != "" {
 		t.Errorf("configuration differs (-want +got):\n%s", diff)
+	}
+}
+
+func TestHotfixedFieldThatTheRevisionLacksLeavesOnlyTheSpec(t *testing.T) {
+	r := world{spec: "image: b, args: [bad]", applied: "image: b, args: [bad]", edited: "image: b, args: [fix]"}.request(t)
+
+	p, err := r.restoreOverHotfixes(candidate{revisionOf(t, 1, "image: a", ""), 1})
+
+	must(t, err)
+	checkPlan(t, p, "image: a", []string{".args"})
+	if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.IsLeftByHotfix }) {
+		t.Errorf("differences are %+v, want one that is left by the hotfix", p.Differences)
+	}
+}
+
+func TestEmptyStructOfSpecAndRevisionStaysInTheSpec(t *testing.T) {
+	withEmpty := inPartial("securityContext: {}")
+	r := world{spec: "image: b, " + withEmpty, applied: "image: b"}.request(t)
+	r.state.App.Status = world{spec: "image: b"}.request(t).state.App.Status // the operator has applied the spec without the struct
+
+	p, err := r.restore(candidate{revisionOf(t, 1, "image: a, "+withEmpty, ""), 1})
+
+	must(t, err)
+	checkPlan(t, p, "image: a, "+withEmpty, nil)
+}
+
+func TestRollbackRefusesToChangeAValueFromAnUnknownFieldOfTheSpec(t *testing.T) {
+	r := world{spec: "image: b", applied: "image: b, args: [new]"}.request(t)
+	r.state.App.Status = world{spec: "image: b"}.request(t).state.App.Status // a newer operator has built args from this spec
+	r.state.HasUnknownFields = true
+
+	_, err := r.restore(candidate{revisionOf(t, 1, "image: a", ""), 1})
+
+	if want := "update the plugin"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got the error %v, want %q", err, want)
 	}
 }
