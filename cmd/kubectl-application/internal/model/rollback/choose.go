@@ -64,7 +64,7 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	switch app := r.state.App; {
 	case len(app.Status.History) == 0:
 		p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked", app.Name, p.number)
-	case StandingOf(r.state, p.ReplicaSet) == Unknown:
+	case HealthOf(r.state, p.ReplicaSet) == Unknown:
 		p.warn("revision %d is older than status.history, so it is not known whether it worked", p.number)
 	}
 	return p, nil
@@ -81,12 +81,12 @@ func (r *request) planForNumber(number int64) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch standing := StandingOf(r.state, c.replicaSet); {
-	case standing == Failing:
+	switch health := HealthOf(r.state, c.replicaSet); {
+	case health == Failing:
 		p.warn("the pods of revision %d are failing", number)
-	case standing == Crashed:
+	case health == Crashed:
 		p.warn("revision %d crashed soon after its rollout", number)
-	case standing != Served && len(app.Status.History) > 0:
+	case health != Served && len(app.Status.History) > 0:
 		p.warn("revision %d is not in status.history, so it may never have rolled out", number)
 	}
 	return p, nil
@@ -100,18 +100,18 @@ func (r *request) planForHeldBackSpec(ranked []Ranked) (*Plan, error) {
 		return nil, nil
 	}
 	for _, c := range ranked {
-		if c.Standing == Unknown && len(app.Status.History) > 0 {
+		if c.Health == Unknown && len(app.Status.History) > 0 {
 			break
 		}
 		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
-		equalsSpec := err == nil && len(p.Steps) == 0 && !p.skipsDesired
+		equalsSpec := err == nil && len(p.Steps) == 0 && !p.skipsConflictingField
 		if !equalsSpec {
 			continue
 		}
 		if err := r.hotfixError(p); err != nil {
 			return nil, err
 		}
-		if r.isManual && c.Standing == Served {
+		if r.isManual && c.Health == Served {
 			p.Running = r.laterRunningRelease(p)
 		}
 		if p.Running != nil {
@@ -145,11 +145,11 @@ func (r *request) laterRunningRelease(ofSpec *Plan) *Plan {
 	}
 
 	// A removal by hand leaves no claim, so it looks like a release. Resuming would bring the fields back.
-	standing := StandingOf(r.state, running)
-	if standing == Served {
+	health := HealthOf(r.state, running)
+	if health == Served {
 		return nil
 	}
-	p.MayBeRemovalByHand = standing != Crashed && standing != Failing
+	p.MayBeRemovalByHand = health != Crashed && health != Failing
 	return p
 }
 

@@ -144,5 +144,5 @@ func (p *Plan) Conflicts(claimsDropped bool) ([]Conflict, error) {
 
 // differsFromRevision reports whether a pod template has another value than the revision in a field of the Deployment.
 func (p *Plan) differsFromRevision(t template, path fieldpath.Path) bool {
-	return !reflect.DeepEqual(t.at(path), p.old.at(path))
+	return !reflect.DeepEqual(t.at(path), p.ofRevision.at(path))
 }

@@ -25,7 +25,7 @@ type schemaReader func() (*crd.Schema, error)
 
 // editor changes the spec of an Application until the operator builds a given pod template from it.
 type editor struct {
-	target     template
+	wanted     template
 	readSchema schemaReader
 	// original is the Application as the user wrote it, and edited the result.
 	original, edited *unstructured.Unstructured
@@ -43,9 +43,9 @@ type editor struct {
 // which changes the order of the containers.
 const maxSortRounds = 4
 
-// express edits the spec so that it yields the target, with the named container as the main one. It fails unless the
+// editToMatch edits the spec so that it yields the wanted template, with the named container as the main one. It fails unless the
 // operator's own code confirms the result.
-func (e *editor) express(main string) error {
+func (e *editor) editToMatch(main string) error {
 	if err := e.setContainerName(main); err != nil {
 		return err
 	}
@@ -56,12 +56,12 @@ func (e *editor) express(main string) error {
 		return err
 	}
 
-	// Only the order of lists may still differ. Sort them until the built template equals the target.
+	// Only the order of lists may still differ. Sort them until the built template equals the wanted template.
 	for round := 0; ; round++ {
 		if err := e.build(); err != nil {
 			return err
 		}
-		changes := e.built.changesTo(e.target)
+		changes := e.built.changesTo(e.wanted)
 		if len(changes) == 0 {
 			return nil
 		}
@@ -125,9 +125,9 @@ func (e *editor) isSupported(shortField string) (bool, error) {
 	return schema == nil || schema.Has(shortField), nil
 }
 
-// setValues writes each value of the target that the spec does not yield yet.
+// setValues writes each value of the wanted template that the spec does not yield yet.
 func (e *editor) setValues() error {
-	if err := e.putChanges(e.built.changesTo(e.target)); err != nil {
+	if err := e.putChanges(e.built.changesTo(e.wanted)); err != nil {
 		return err
 	}
 	containers := spec.LongPath(containersPath)
@@ -189,10 +189,10 @@ func (e *editor) places(path fieldpath.Path) []fieldpath.Path {
 	return []fieldpath.Path{spec.LongPath(path)}
 }
 
-// sort puts a list into the target's order in both forms. If it has that order already, the forms interleave wrongly. Then
+// sort puts a list into the wanted template's order in both forms. If it has that order already, the forms interleave wrongly. Then
 // spec.deployment gets the key of every item, because its order prevails.
 func (e *editor) sort(list fieldpath.Path) {
-	model := e.target.at(list)
+	model := e.wanted.at(list)
 	moved := false
 	for _, place := range e.places(list) {
 		hasMoved := sortLike(list, itemsOf(ownership.ValueAt(e.edited.Object, place)), model)

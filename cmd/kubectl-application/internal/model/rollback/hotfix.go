@@ -72,7 +72,7 @@ func (e *HotfixError) Error() string {
 	name := p.State.App.Name
 	var b strings.Builder
 	cause := "needs no change of the spec, but the Deployment has other values"
-	if p.skipsDesired {
+	if p.skipsConflictingField {
 		cause = "differs from the spec only in fields that other managers have changed"
 	}
 	fmt.Fprintf(&b, "cannot roll back Application %s: revision %d %s:\n", name, p.number, cause)
@@ -93,7 +93,7 @@ func (e *HotfixError) Error() string {
 	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec, and stay on image %s:\n  %s\n", liveImage, e.keepCommand())
 
 	repeat := ""
-	if p.skipsDesired && e.previous == nil {
+	if p.skipsConflictingField && e.previous == nil {
 		repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.number)
 	}
 	fmt.Fprintf(&b, "If the hotfix is the mistake, take the conflicting fields to deploy the spec's values, with image %s%s:\n  %s",
@@ -122,7 +122,7 @@ func (p *Plan) KeepYieldedCommand(target shell.Target) string {
 	var yielded []Conflict
 	for _, field := range ownership.GroupByField(apply.Conflicts) {
 		first := field.Conflicts[0]
-		isOfRevision := p.old.at(first.Path) != nil && !p.differsFromRevision(p.live, first.Path)
+		isOfRevision := p.ofRevision.at(first.Path) != nil && !p.differsFromRevision(p.live, first.Path)
 		if isOfRevision && first.Owner().IsOneTime() {
 			yielded = append(yielded, Conflict{FieldConflict: field})
 		}

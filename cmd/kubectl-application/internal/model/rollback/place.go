@@ -62,7 +62,7 @@ func (p *placer) placeFor(path fieldpath.Path) (fieldpath.Path, error) {
 	return short, nil
 }
 
-// followsLongForm reports whether a path is that of a list item which, in the target, follows an item of spec.deployment.
+// followsLongForm reports whether a path is that of a list item which, in the wanted template, follows an item of spec.deployment.
 // The items of a short field precede those of spec.deployment.
 func (p *placer) followsLongForm(path fieldpath.Path) bool {
 	if !isItem(path) {
@@ -72,7 +72,7 @@ func (p *placer) followsLongForm(path fieldpath.Path) bool {
 	afterLongForm, isKnown := p.afterLongForm[list.String()]
 	if !isKnown {
 		afterLongForm = map[string]bool{}
-		order := partsOf(list, p.editor.target.at(list))
+		order := partsOf(list, p.editor.wanted.at(list))
 		isLong := func(item fieldpath.PathElement) bool { return p.unedited.Has(spec.LongPath(join(list, item))) }
 		if first := slices.IndexFunc(order, isLong); first >= 0 {
 			for _, item := range order[first+1:] {

@@ -19,18 +19,18 @@ const (
 )
 
 // setPorts restores spec.port and spec.additionalPorts. If it changes them, it removes the main container's ports from
-// spec.deployment, where they could collide with the new values. setValues then writes the rest of the target's ports.
+// spec.deployment, where they could collide with the new values. setValues then writes the rest of the wanted template's ports.
 func (e *editor) setPorts() error {
 	app := e.child.App
 	path := field(containerPath(app.ContainerName()), "ports")
-	if reflect.DeepEqual(e.built.at(path), e.target.at(path)) {
+	if reflect.DeepEqual(e.built.at(path), e.wanted.at(path)) {
 		return nil
 	}
 
 	// Pair each port of the revision with the current port that has its role.
 	before := e.edited.DeepCopy()
 	roles := rolesOf(app, portsIn(e.built.at(path)))
-	old := portsIn(e.target.at(path))
+	old := portsIn(e.wanted.at(path))
 	paired := successors(app, e.service, roles, old)
 	// With spec.expose, a new spec.port would add a port to the Service.
 	canAddMainPort := app.Spec.Port == nil && app.Spec.Expose == "" && !slices.ContainsFunc(roles, isInLongForm)
@@ -39,7 +39,7 @@ func (e *editor) setPorts() error {
 	}
 
 	// Write the short fields.
-	if err := e.setAdditionalPorts(roles, paired, itemsOf(e.target.at(path))); err != nil {
+	if err := e.setAdditionalPorts(roles, paired, itemsOf(e.wanted.at(path))); err != nil {
 		return err
 	}
 	if n := slices.IndexFunc(paired, func(r *role) bool { return r != nil && r.isMain() }); n >= 0 {

@@ -33,7 +33,7 @@ func (r *request) restoreByDefault(c candidate) (*Plan, error) {
 		// The mix of the revision and the spec can be invalid, as with a request above a limit.
 		return r.restoreOverHotfixes(c)
 	}
-	if len(p.Steps) > 0 && p.skipsDesired {
+	if len(p.Steps) > 0 && p.skipsConflictingField {
 		return r.restoreOverHotfixes(c)
 	}
 	return p, nil
@@ -62,25 +62,25 @@ func (r *request) plan(c candidate, replacesHotfixes bool) (*Plan, error) {
 // compute selects the revision's values that belong into the spec, edits the spec until it yields them, and checks the
 // effect on the Service and on other managers.
 func (p *Plan) compute(readSchema schemaReader) error {
-	var liveErr, oldErr error
+	var liveErr, revisionErr error
 	p.live, liveErr = templateFrom(&p.State.Deployment.Spec.Template)
-	p.old, oldErr = templateFrom(revision.Template(p.ReplicaSet))
-	if err := errors.Join(liveErr, oldErr); err != nil {
+	p.ofRevision, revisionErr = templateFrom(revision.Template(p.ReplicaSet))
+	if err := errors.Join(liveErr, revisionErr); err != nil {
 		return err
 	}
 	main, err := p.mainContainer()
 	if err != nil {
 		return err
 	}
-	target, err := p.target(main)
+	wanted, err := p.wantedTemplate(main)
 	if err != nil {
 		return err
 	}
 	e := &editor{
-		target: target, readSchema: readSchema, original: p.State.Application, edited: p.State.Application.DeepCopy(),
+		wanted: wanted, readSchema: readSchema, original: p.State.Application, edited: p.State.Application.DeepCopy(),
 		child: p.child, built: p.desired, service: p.State.Service,
 	}
-	if err := e.express(main); err != nil {
+	if err := e.editToMatch(main); err != nil {
 		return err
 	}
 	p.edited = e.edited
@@ -167,7 +167,7 @@ func (p *Plan) findMisplacedItems() error {
 	if err != nil {
 		return err
 	}
-	for _, c := range templateOf(next.Object).changesTo(p.old) {
+	for _, c := range templateOf(next.Object).changesTo(p.ofRevision) {
 		if c.isOrder {
 			p.Differences = append(p.Differences, Difference{Step: c.Step, Reason: "the items that the spec does not set keep their places"})
 		}

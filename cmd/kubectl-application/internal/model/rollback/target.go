@@ -16,7 +16,7 @@ import (
 )
 
 // versions are the values of one field according to the spec, the live Deployment and the revision.
-type versions struct{ desired, live, old any }
+type versions struct{ desired, live, ofRevision any }
 
 // selection decides which values of a revision belong into the spec. A ReplicaSet does not record who set its fields,
 // so the owners of the live Deployment decide.
@@ -28,12 +28,12 @@ type selection struct {
 	err            error
 }
 
-// target returns the pod template that the operator must apply to restore the revision, whose main container has the
+// wantedTemplate returns the pod template that the operator must apply to restore the revision, whose main container has the
 // given name. It adds the fields that it leaves out to the plan's Differences.
-func (p *Plan) target(main string) (template, error) {
+func (p *Plan) wantedTemplate(main string) (template, error) {
 	s := &selection{Plan: p, isApplied: isApplied(p.State.App), main: containerPath(main), liveMain: containerPath(main)}
 	desired, live := templateOf(p.desired), templateOf(p.live)
-	if current := containerPath(p.State.App.ContainerName()); desired.at(s.main) == nil && p.old.at(current) == nil {
+	if current := containerPath(p.State.App.ContainerName()); desired.at(s.main) == nil && p.ofRevision.at(current) == nil {
 		// The main container was renamed.
 		if live.at(s.main) == nil {
 			s.liveMain = current
@@ -48,25 +48,25 @@ func (p *Plan) target(main string) (template, error) {
 		}
 		fieldsOf(desired.at(current))["name"] = main
 	}
-	selected := s.value(templatePath, versions{desired.at(templatePath), live.at(templatePath), p.old.at(templatePath)})
+	selected := s.value(templatePath, versions{desired.at(templatePath), live.at(templatePath), p.ofRevision.at(templatePath)})
 	return templateOf(map[string]any{"spec": map[string]any{"template": selected}}), s.err
 }
 
 // value returns the value that the spec must give a field, or nil.
 func (s *selection) value(path fieldpath.Path, v versions) any {
-	if v.live == nil && v.old == nil && isEmptyStruct(v.desired) {
+	if v.live == nil && v.ofRevision == nil && isEmptyStruct(v.desired) {
 		return nil // the operator has left it out, but would add it along with any other change of the pods
 	}
-	if reflect.DeepEqual(v.live, v.old) {
-		if s.isApplied || reflect.DeepEqual(v.desired, v.old) {
+	if reflect.DeepEqual(v.live, v.ofRevision) {
+		if s.isApplied || reflect.DeepEqual(v.desired, v.ofRevision) {
 			return v.desired // the spec leads to the revision's value, if only through admission or another manager
 		}
 	}
-	parts := partsOf(path, v.old, v.desired, v.live)
+	parts := partsOf(path, v.ofRevision, v.desired, v.live)
 	switch {
 	case len(parts) == 0 || s.isIndivisible(path, v):
-		return s.whole(path, v)
-	case v.old == nil && isItemOrUnion(path):
+		return s.atomicValue(path, v)
+	case v.ofRevision == nil && isItemOrUnion(path):
 		return s.remove(path, v)
 	case parts[0].Key != nil:
 		return s.list(path, parts, v)
@@ -74,58 +74,58 @@ func (s *selection) value(path fieldpath.Path, v versions) any {
 	return s.object(path, parts, v)
 }
 
-// whole implements value for a field that is restored entirely or not at all.
-func (s *selection) whole(path fieldpath.Path, v versions) any {
+// atomicValue implements value for a field that is restored entirely or not at all.
+func (s *selection) atomicValue(path fieldpath.Path, v versions) any {
 	owners := s.foreignOwners(path)
-	isUnchanged := reflect.DeepEqual(v.live, v.old)
+	isUnchanged := reflect.DeepEqual(v.live, v.ofRevision)
 	isUnmanaged := v.desired == nil && !s.isOwned(path)
 	// Such a value stems from admission or a default, and not from the spec of the revision.
-	wasNotInSpec := isUnchanged || v.old == nil || isInjected(path)
+	wasNotInSpec := isUnchanged || v.ofRevision == nil || isInjected(path)
 	hasUnmanagedValue := isUnmanaged && v.live != nil
 	switch writer := conversion.KnownWriter(path); {
 	case len(owners) > 0 && v.desired != nil && isUnchanged: // a hotfix that has blocked the rollout of the spec
 		s.KeepsHotfix = true
-		return v.old
+		return v.ofRevision
 	case len(owners) > 0 && s.replacesHotfix(path, v, owners):
-		if v.old == nil && v.live != nil {
+		if v.ofRevision == nil && v.live != nil {
 			s.Differences = append(s.Differences, Difference{
 				Step: spec.Step{Path: path, Before: v.live}, Reason: "stays: owned by " + words.Managers(owners), IsLeftByHotfix: true,
 			})
 		}
-		return v.old
+		return v.ofRevision
 	case len(owners) > 0:
-		if v.desired != nil && !reflect.DeepEqual(v.desired, v.old) {
-			s.skipsDesired = true
+		if v.desired != nil && !reflect.DeepEqual(v.desired, v.ofRevision) {
+			s.skipsConflictingField = true
 		}
 		return s.skip(path, v, "skipped: owned by "+words.Managers(owners))
 	case isUnmanaged && writer != "":
 		return s.skip(path, v, "skipped: managed by "+writer)
 	case hasUnmanagedValue && wasNotInSpec:
 		return s.skip(path, v, "not set by the spec")
-	case v.live == nil && isEmptyStruct(v.desired) && reflect.DeepEqual(v.desired, v.old):
-		return v.old // the operator adds it along with any other change of the pods
-	case reflect.DeepEqual(v.desired, v.old) && v.desired != nil && s.isApplied:
+	case v.live == nil && isEmptyStruct(v.desired) && reflect.DeepEqual(v.desired, v.ofRevision):
+		return v.ofRevision // the operator adds it along with any other change of the pods
+	case reflect.DeepEqual(v.desired, v.ofRevision) && v.desired != nil && s.isApplied:
 		return s.skip(path, v, "changed by admission")
 	case v.desired == nil && !isUnmanaged && s.isApplied && s.State.HasUnknownFields:
 		s.err = fmt.Errorf("a field of the spec that this plugin does not know sets %s: update the plugin", words.Path(path))
-	case nameOf(path) == "imagePullPolicy" && !hasUnmanagedValue && !reflect.DeepEqual(v.desired, v.old):
-		if image, _ := s.old.at(field(path[:len(path)-1], "image")).(string); v.old == string(record.DefaultPullPolicy(image)) {
+	case nameOf(path) == "imagePullPolicy" && !hasUnmanagedValue && !reflect.DeepEqual(v.desired, v.ofRevision):
+		if image, _ := s.ofRevision.at(field(path[:len(path)-1], "image")).(string); v.ofRevision == string(record.DefaultPullPolicy(image)) {
 			return nil
 		}
 	case s.isApplied:
 		return withoutMutation(v)
 	}
-	return v.old
+	return v.ofRevision
 }
 
 // replacesHotfix reports whether the spec gets the revision's value for a field that other managers own. That holds only for
 // a single value or an atomic list: the parts of any other field could stem from different writers.
 func (s *selection) replacesHotfix(path fieldpath.Path, v versions, owners []managedfields.Manager) bool {
-	if !s.replacesHotfixes || v.desired == nil || reflect.DeepEqual(v.desired, v.old) {
+	if !s.replacesHotfixes || v.desired == nil || reflect.DeepEqual(v.desired, v.ofRevision) {
 		return false
 	}
 	mayWriteAgain := func(m managedfields.Manager) bool { return !m.IsOneTime() }
-	return !slices.ContainsFunc(owners, mayWriteAgain) && len(partsOf(path, v.old, v.desired, v.live)) == 0
+	return !slices.ContainsFunc(owners, mayWriteAgain) && len(partsOf(path, v.ofRevision, v.desired, v.live)) == 0
 }
 
 // remove implements value for a field that the revision lacks, and whose parts cannot stay alone. The apply removes it with
@@ -139,8 +139,8 @@ func (s *selection) remove(path fieldpath.Path, v versions) any {
 
 // skip leaves a field as the spec has it.
 func (s *selection) skip(path fieldpath.Path, v versions, reason string) any {
-	if !reflect.DeepEqual(v.live, v.old) {
-		s.Differences = append(s.Differences, Difference{Step: spec.Step{Path: path, Before: v.live, After: v.old}, Reason: reason})
+	if !reflect.DeepEqual(v.live, v.ofRevision) {
+		s.Differences = append(s.Differences, Difference{Step: spec.Step{Path: path, Before: v.live, After: v.ofRevision}, Reason: reason})
 	}
 	return v.desired
 }
@@ -150,37 +150,37 @@ func (s *selection) skip(path fieldpath.Path, v versions, reason string) any {
 func withoutMutation(v versions) any {
 	if desired, isText := v.desired.(string); isText {
 		live, _ := v.live.(string)
-		old, _ := v.old.(string)
-		if prefix, isPrefixed := strings.CutSuffix(live, desired); isPrefixed && len(old) > len(prefix) {
-			return strings.TrimPrefix(old, prefix)
+		ofRevision, _ := v.ofRevision.(string)
+		if prefix, isPrefixed := strings.CutSuffix(live, desired); isPrefixed && len(ofRevision) > len(prefix) {
+			return strings.TrimPrefix(ofRevision, prefix)
 		}
 	}
 	desired := itemsOf(v.desired)
 	live := itemsOf(v.live)
-	old := itemsOf(v.old)
+	ofRevision := itemsOf(v.ofRevision)
 	added := len(live) - len(desired)
 	switch {
-	case len(desired) == 0, added <= 0, added > len(old):
-		return v.old
-	case !reflect.DeepEqual(live[:len(desired)], desired), !reflect.DeepEqual(live[len(desired):], old[len(old)-added:]):
-		return v.old
-	case added == len(old):
+	case len(desired) == 0, added <= 0, added > len(ofRevision):
+		return v.ofRevision
+	case !reflect.DeepEqual(live[:len(desired)], desired), !reflect.DeepEqual(live[len(desired):], ofRevision[len(ofRevision)-added:]):
+		return v.ofRevision
+	case added == len(ofRevision):
 		return nil
 	}
-	return old[:len(old)-added]
+	return ofRevision[:len(ofRevision)-added]
 }
 
 // object implements value for a struct or a map, field by field.
 func (s *selection) object(path fieldpath.Path, parts []fieldpath.PathElement, v versions) any {
 	fields := map[string]any{}
 	for _, part := range parts {
-		inner := versions{partOf(v.desired, part), partOf(v.live, part), partOf(v.old, part)}
+		inner := versions{partOf(v.desired, part), partOf(v.live, part), partOf(v.ofRevision, part)}
 		if selected := s.value(join(path, part), inner); selected != nil {
 			fields[*part.FieldName] = selected
 		}
 	}
 	switch {
-	case v.old == nil && len(fields) == 0:
+	case v.ofRevision == nil && len(fields) == 0:
 		return nil
 	case isItem(path):
 		for _, key := range *path[len(path)-1].Key {
@@ -189,7 +189,7 @@ func (s *selection) object(path fieldpath.Path, parts []fieldpath.PathElement, v
 	case len(fields) == 0 && v.desired == nil:
 		// An empty object, such as emptyDir, is restored only if it was empty in the revision and is not another writer's.
 		isAddedByOthers := v.live != nil && !s.isOwned(path)
-		if isAddedByOthers || len(fieldsOf(v.old)) > 0 {
+		if isAddedByOthers || len(fieldsOf(v.ofRevision)) > 0 {
 			return nil
 		}
 	}
@@ -200,15 +200,15 @@ func (s *selection) object(path fieldpath.Path, parts []fieldpath.PathElement, v
 func (s *selection) list(path fieldpath.Path, parts []fieldpath.PathElement, v versions) any {
 	desired := groupItems(path, v.desired)
 	live := groupItems(path, v.live)
-	old := groupItems(path, v.old)
+	ofRevision := groupItems(path, v.ofRevision)
 	var items []any
 	for _, part := range parts {
 		key := part.String()
-		item := s.value(join(path, part), versions{last(desired[key]), last(live[key]), last(old[key])})
+		item := s.value(join(path, part), versions{last(desired[key]), last(live[key]), last(ofRevision[key])})
 		if item == nil {
 			continue
 		}
-		if len(old[key]) > 1 && !reflect.DeepEqual(old[key], live[key]) {
+		if len(ofRevision[key]) > 1 && !reflect.DeepEqual(ofRevision[key], live[key]) {
 			s.err = fmt.Errorf("the revision has %s more than once, which no spec can express", words.Path(join(path, part)))
 		}
 		items = append(items, item)
@@ -216,7 +216,7 @@ func (s *selection) list(path fieldpath.Path, parts []fieldpath.PathElement, v v
 	switch {
 	case len(items) == 0:
 		return nil
-	case s.isApplied && len(items) == len(desired) && haveSameOrder(path, v.live, v.old) && len(partsOf(path, v.desired, items)) == len(items):
+	case s.isApplied && len(items) == len(desired) && haveSameOrder(path, v.live, v.ofRevision) && len(partsOf(path, v.desired, items)) == len(items):
 		sortLike(path, items, v.desired) // admission or another manager may have changed the order of the spec
 	}
 	return items

@@ -17,7 +17,7 @@ import (
 func CheckTarget(s *state.State, target *appsv1.ReplicaSet) error {
 	current := revision.Current(s.Deployment, s.ReplicaSets)
 	for _, r := range rollback.Rank(s) {
-		hasWorked := r.Standing == rollback.Served || r.ReplicaSet.Status.AvailableReplicas > 0
+		hasWorked := r.Health == rollback.Served || r.ReplicaSet.Status.AvailableReplicas > 0
 		switch {
 		case r.ReplicaSet.UID == target.UID:
 			return nil

@@ -13,14 +13,14 @@ type verdict struct {
 	Severity state.Severity
 }
 
-func verdictOf(standing rollback.Standing) verdict {
-	return map[rollback.Standing]verdict{
+func verdictOf(health rollback.Health) verdict {
+	return map[rollback.Health]verdict{
 		rollback.Served:     {"rolled out", state.Healthy},
 		rollback.Unknown:    {"not known to have worked", state.Notice},
 		rollback.Incomplete: {"not rolled out", state.Notice},
 		rollback.Crashed:    {"crashed after its rollout", state.Failing},
 		rollback.Failing:    {"pods are failing", state.Failing},
-	}[standing]
+	}[health]
 }
 
 func offersRollback(revisions []rollback.Entry) bool {
