@@ -29,8 +29,8 @@ func hasOutdatedCompletion(d *appsv1.Deployment, current *appsv1.ReplicaSet) boo
 	})
 }
 
-// advance is the furthest state that the rollout of a ReplicaSet has reached, and when that was first observed.
-type advance struct {
+// lastProgress is the furthest state that the rollout of a ReplicaSet has reached, and when that was first observed.
+type lastProgress struct {
 	replicaSet types.UID
 	steps      int32
 	at         time.Time
@@ -38,7 +38,7 @@ type advance struct {
 
 // keepDeadline turns a pending verdict into a failure at the progress deadline, if the Deployment controller would not.
 func (t *Tracker) keepDeadline(v Verdict, s *state.State, now time.Time) Verdict {
-	if v.Outcome != Pending || !v.isAboutPods || !isApplied(s) || t.watched != nil {
+	if v.Outcome != Pending || !v.isCausedByPods || !isApplied(s) || t.watched != nil {
 		return v
 	}
 	current := revision.Current(s.Deployment, s.ReplicaSets)
@@ -48,16 +48,16 @@ func (t *Tracker) keepDeadline(v Verdict, s *state.State, now time.Time) Verdict
 
 	// Each pod that is created, becomes ready or becomes available is progress.
 	steps := current.Status.Replicas + current.Status.ReadyReplicas + current.Status.AvailableReplicas
-	if t.advance.replicaSet != current.UID || steps > t.advance.steps {
-		t.advance = advance{replicaSet: current.UID, steps: steps, at: now}
+	if t.lastProgress.replicaSet != current.UID || steps > t.lastProgress.steps {
+		t.lastProgress = lastProgress{replicaSet: current.UID, steps: steps, at: now}
 	}
 	limit := time.Duration(ptr.Deref(s.Deployment.Spec.ProgressDeadlineSeconds, defaultProgressDeadline)) * time.Second
-	if due := t.advance.at.Add(limit); now.Before(due) {
+	if due := t.lastProgress.at.Add(limit); now.Before(due) {
 		if v.Due.IsZero() || due.Before(v.Due) {
 			v.Due = due
 		}
 		return v
 	}
 	message := fmt.Sprintf("%s: Deployment %s has made no progress for %s", v1alpha1.ReasonProgressDeadlineExceeded, s.Deployment.Name, limit)
-	return Verdict{Outcome: Failed, Message: message + counts(s.Deployment), isAboutPods: true}
+	return Verdict{Outcome: Failed, Message: message + counts(s.Deployment), isCausedByPods: true}
 }

@@ -23,7 +23,7 @@ func (t *Tracker) suspectsAmong(pods []*corev1.Pod, v Verdict, now time.Time) (s
 	for _, pod := range pods {
 		h := t.histories[pod.UID]
 		hasBeenDown := h.outages > 0 || h.restarts > 0
-		isBetweenOutages := hasBeenDown && v.isAboutPods
+		isBetweenOutages := hasBeenDown && v.isCausedByPods
 		cause := state.CauseOf(pod, now)
 		if !h.isReady || cause.Failing || isBetweenOutages {
 			causes = append(causes, cause)

@@ -31,13 +31,13 @@ func (t *Tracker) failFast(v Verdict, s *state.State, o observation, pods []*cor
 		return v
 	}
 	if v.Outcome == Pending && t.keepExiting(o.deployment) {
-		return Verdict{Outcome: Failed, Message: t.describeExits(), isAboutPods: true, hasStoppedServing: true}
+		return Verdict{Outcome: Failed, Message: t.describeExits(), isCausedByPods: true, hasStoppedServing: true}
 	}
 	if len(pods) == 0 {
 		return v
 	}
-	failure := Verdict{Outcome: Failed, isAboutPods: true}
-	if v.Outcome == Pending && v.isAboutPods {
+	failure := Verdict{Outcome: Failed, isCausedByPods: true}
+	if v.Outcome == Pending && v.isCausedByPods {
 		failure.Message = t.crashLoop(s, pods, o.now)
 		if failure.Message != "" {
 			return failure
@@ -126,7 +126,7 @@ func (t *Tracker) explainTimeout(v Verdict, o observation, pods []*corev1.Pod) V
 	v.Message += t.interruptions(pods)
 	v.hasEvictions = t.evicted.Len() >= evictionsAtTimeout
 	if t.hasRepeatedOutages(o, pods) && o.imageOwners == "" {
-		v.isAboutPods, v.hasStoppedServing = true, true
+		v.isCausedByPods, v.hasStoppedServing = true, true
 	}
 	return v
 }

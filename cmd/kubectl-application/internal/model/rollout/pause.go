@@ -37,7 +37,7 @@ func (t *Tracker) awaitResume(v Verdict, o observation) Verdict {
 	if !t.PodsFirst || o.deployment == nil || !o.deployment.Spec.Paused {
 		return v
 	}
-	if !v.isPaused && !v.isAboutPods {
+	if !v.isPaused && !v.isCausedByPods {
 		return v
 	}
 	var managers []managedfields.Manager
@@ -49,7 +49,7 @@ func (t *Tracker) awaitResume(v Verdict, o observation) Verdict {
 	}
 
 	// The progress deadline begins again after the pause, as it does in the Deployment controller.
-	t.advance = advance{}
+	t.lastProgress = lastProgress{}
 	names := cmp.Or(words.Managers(managers), "an unknown manager")
 	message := fmt.Sprintf("Deployment %s is paused by %s: waiting until it is resumed, which rolls out image %s",
 		o.app.Name, names, revision.ImageOf(o.app, &o.deployment.Spec.Template))

@@ -39,8 +39,8 @@ type containerKey struct {
 	name string
 }
 
-// sighting is the first observation of a container's current restart count.
-type sighting struct {
+// observedRestart is the first observation of a container's current restart count.
+type observedRestart struct {
 	count int32
 	at    time.Time
 	// hasRisen is set if the count rose during the wait.
@@ -49,7 +49,7 @@ type sighting struct {
 
 // restartCounts dates restarts by the local clock, because the clock of a node may be wrong in either direction. It is
 // nil before the first observation.
-type restartCounts map[containerKey]sighting
+type restartCounts map[containerKey]observedRestart
 
 // next returns the counts after another observation of a Deployment's pods.
 func (c restartCounts) next(pods []corev1.Pod, now time.Time) restartCounts {
@@ -59,7 +59,7 @@ func (c restartCounts) next(pods []corev1.Pod, now time.Time) restartCounts {
 			key := containerKey{pods[i].UID, container.Name}
 			after[key] = c[key]
 			if container.RestartCount != c[key].count {
-				after[key] = sighting{count: container.RestartCount, at: now, hasRisen: c != nil}
+				after[key] = observedRestart{count: container.RestartCount, at: now, hasRisen: c != nil}
 			}
 		}
 	}
@@ -86,20 +86,20 @@ func (c restartCounts) recent(pods []*corev1.Pod, now time.Time) (latest *restar
 }
 
 // restartTime returns the latest time at which a container can have restarted, or the zero time if it never has.
-func (s sighting) restartTime(container *corev1.ContainerStatus, now time.Time) time.Time {
+func (r observedRestart) restartTime(container *corev1.ContainerStatus, now time.Time) time.Time {
 	var started time.Time
 	switch state := container.State; {
 	case isAboutToRestart(container):
 		return now // the Deployment may still count it as available
-	case s.count == 0:
+	case r.count == 0:
 		return time.Time{}
 	case state.Running != nil:
 		started = state.Running.StartedAt.Time
 	case state.Terminated != nil:
 		started = state.Terminated.StartedAt.Time
 	}
-	if s.hasRisen || started.IsZero() || started.Add(clockSkew).After(s.at) {
-		return s.at
+	if r.hasRisen || started.IsZero() || started.Add(clockSkew).After(r.at) {
+		return r.at
 	}
 	return started.Add(clockSkew)
 }

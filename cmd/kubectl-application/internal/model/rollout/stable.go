@@ -13,9 +13,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
-// watch holds back the success of a release until the pods of its rollout have been up for their period. Pods that are
+// awaitStability holds back the success of a release until the pods of its rollout have been up for their period. Pods that are
 // added later, as by an autoscaler, neither prolong nor fail that period. The pods are the active ones of the release.
-func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
+func (t *Tracker) awaitStability(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	if t.StableFor == 0 || o.podsUnknown {
 		return v
 	}
@@ -27,7 +27,7 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 		// The Deployment may still count pods that are gone.
 		hasLostPods := t.watched != nil || t.hasEndedPods()
 		if hasLostPods && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1)) {
-			return Verdict{Message: "waiting until the missing pods are replaced", isAboutPods: true}
+			return Verdict{Message: "waiting until the missing pods are replaced", isCausedByPods: true}
 		}
 		completed := podhealth.RolloutOf(o.deployment).CompletedAt
 		if t.hasEndedPods() {
@@ -41,14 +41,14 @@ func (t *Tracker) watch(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	}
 
 	// The period goes on while the release waits only for pods that were added later.
-	isWaitingForPods := v.Outcome == Pending && v.isAboutPods && blocker(o.app) == nil
+	isWaitingForPods := v.Outcome == Pending && v.isCausedByPods && failureAfterGrace(o.app) == nil
 	lacksOnlyLaterPods := isWaitingForPods && o.restart == nil && !t.hasCrashing(pods, o.now)
 	if v.Outcome != Succeeded && !lacksOnlyLaterPods {
 		return v
 	}
 
 	if i := slices.IndexFunc(watched, func(pod *corev1.Pod) bool { return !t.histories[pod.UID].isReady }); i >= 0 {
-		return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", watched[i].Name) + counts(o.deployment), isAboutPods: true}
+		return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", watched[i].Name) + counts(o.deployment), isCausedByPods: true}
 	}
 	if loss := t.describeLostPods(o, pods); loss != "" {
 		return Verdict{Message: loss} // a drain or a quota is no reason to roll the release back
@@ -90,7 +90,7 @@ func (t *Tracker) duringPeriod(success Verdict, o observation, pods []*corev1.Po
 	keepFailing := t.hasCrashing(pods, o.now) || t.hasRepeatedOutages(o, pods) || t.evicted.Len() >= evictionsAtTimeout
 	if !mayEndEarly || keepFailing || o.now.Before(t.Deadline()) {
 		message := fmt.Sprintf("waiting until the %s have been ready for %s%s", subject, p.length, p.reason)
-		return Verdict{Message: message, Due: since.Add(p.length), isAboutPods: true}
+		return Verdict{Message: message, Due: since.Add(p.length), isCausedByPods: true}
 	}
 	success.Message += fmt.Sprintf("; --timeout has passed, so its pods were watched for only %s instead of %s%s%s",
 		o.now.Sub(since).Truncate(time.Second), p.length, health, t.interruptions(pods))

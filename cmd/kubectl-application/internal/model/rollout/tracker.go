@@ -25,10 +25,10 @@ type Tracker struct {
 	Timeout time.Duration
 
 	// first is the state at the first read of the release.
-	first     *state.State
-	restarts  restartCounts
-	histories podHistories
-	advance   advance
+	first        *state.State
+	restarts     restartCounts
+	histories    podHistories
+	lastProgress lastProgress
 	// suspects is the result of Suspects.
 	suspects []*corev1.Pod
 	// startFailure outlasts the pods, for the verdict at zero replicas.
@@ -43,8 +43,8 @@ type Tracker struct {
 	sawExit bool
 	// endedAt is when the last of those pods was observed, unless that was at the first read.
 	endedAt time.Time
-	// blocker identifies the generation and reason of a blocking condition, which was first observed at blockedSince.
-	blocker      string
+	// blockedBy identifies the generation and reason of a blocking condition, which was first observed at blockedSince.
+	blockedBy    string
 	blockedSince time.Time
 }
 
@@ -90,19 +90,19 @@ func (t *Tracker) Judge(s *state.State, now time.Time) (Verdict, []PodFailure) {
 		o.restart = t.restarts.recent(pods, now)
 	}
 	blocking := ""
-	if c := blocker(s.App); c != nil {
+	if c := failureAfterGrace(s.App); c != nil {
 		blocking = fmt.Sprint(c.ObservedGeneration, c.Reason)
 	}
-	if blocking != t.blocker { // lastTransitionTime cannot serve, because a change of the reason does not update it
-		t.blocker, t.blockedSince = blocking, now
+	if blocking != t.blockedBy { // lastTransitionTime cannot serve, because a change of the reason does not update it
+		t.blockedBy, t.blockedSince = blocking, now
 	}
 	o.now, o.blockedSince = now, t.blockedSince
 
 	// Judge this read, and then let each rule that needs earlier reads revise the verdict.
 	v := judge(t.Release, o)
-	v = t.watch(v, o, active)
+	v = t.awaitStability(v, o, active)
 	if o.imageOwners != "" {
-		v.isAboutPods = false // the pods do not run the image of this release
+		v.isCausedByPods = false // the pods do not run the image of this release
 	}
 	v = t.failFast(v, s, o, active)
 	v = t.keepDeadline(v, s, now)
