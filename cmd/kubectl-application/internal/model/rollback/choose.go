@@ -1,7 +1,6 @@
 package rollback
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -29,6 +28,20 @@ import (
 //  3. Otherwise the choice is the first revision of Rank that changes the spec. The rollback fails instead if it cannot restore
 //     that revision, or if the previous release differs from the spec only in the fields of a hotfix.
 //  4. At zero replicas, the rollback also fails if that choice skips a release that is missing from the history.
+//
+// Rank lists the revisions that may have worked, the best first. A plan's Steps are its edits of the spec, so a plan without steps
+// would change nothing. Three examples run through this file. Each letter is an image, and the last revision is running:
+//
+//	              revisions       spec                     result of a manual rollback
+//	bad release   1=a 2=b         b, applied               restores 1
+//	hotfix        1=a 2=b 3=fix   b, held by a conflict    fails: return to 1, keep fix, or deploy b again?
+//	revert        1=a 2=b         a, held by spec.paused   changes nothing: deploy 1, or stay on 2?
+//
+// Three functions plan for one revision. They differ only in the fields of a hotfix, as for revision 1 of that example:
+//
+//	restore               leaves those fields as the spec has them: image b
+//	restoreOverHotfixes   gives them the revision's values: image a
+//	restoreByDefault      does that only in a manual rollback that changes other fields too: image b
 
 // request holds the inputs that the plans for all revisions share.
 type request struct {
@@ -37,7 +50,8 @@ type request struct {
 	child      *children.Child
 	readSchema schemaReader
 	target     shell.Target
-	isManual   bool
+	// isManual is set if a person runs the rollback, and not a CI job.
+	isManual bool
 }
 
 // candidate is a ReplicaSet under one of the revision numbers that it has had.
@@ -52,9 +66,12 @@ func (r *request) planFor(number int64) (*Plan, error) {
 		return r.planForNumber(number)
 	}
 	ranked := Rank(r.state)
-	p, err := r.planForHeldBackSpec(ranked)
-	if p != nil || err != nil {
-		return p, err
+	p, isDecided, err := r.planForHeldBackSpec(ranked)
+	if err != nil {
+		return nil, err
+	}
+	if isDecided {
+		return p, nil
 	}
 	p, err = r.planForDefault(ranked)
 	if err != nil {
@@ -92,33 +109,33 @@ func (r *request) planForNumber(number int64) (*Plan, error) {
 	return p, nil
 }
 
-// planForHeldBackSpec handles a spec that is not applied now, but has rolled out before. It returns neither a plan nor an error
-// if the rollback is to edit the spec as usual.
-func (r *request) planForHeldBackSpec(ranked []Ranked) (*Plan, error) {
+// planForHeldBackSpec handles a spec that is not applied now, but has rolled out before. isDecided is false if the rollback is
+// to edit the spec as usual.
+func (r *request) planForHeldBackSpec(ranked []Ranked) (plan *Plan, isDecided bool, err error) {
 	app := r.state.App
 	if isApplied(app) {
-		return nil, nil
+		return nil, false, nil // bad release
 	}
 	for _, c := range ranked {
 		if c.Health == Unknown && len(app.Status.History) > 0 {
-			break
+			break // the remaining revisions are older than the history
 		}
 		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
 		equalsSpec := err == nil && len(p.Steps) == 0 && !p.skipsConflictingField
 		if !equalsSpec {
-			continue
+			continue // hotfix: revision 3; revert: revision 2
 		}
 		if err := r.hotfixError(p); err != nil {
-			return nil, err
+			return nil, true, err // hotfix: revision 2 equals the spec, but the live image is fix
 		}
 		if r.isManual && c.Health == Served {
 			p.Running = r.laterRunningRelease(p)
 		}
 		if p.Running != nil {
-			return p, nil
+			return p, true, nil // revert: revision 1 equals the spec, but revision 2 is running
 		}
 	}
-	return nil, nil
+	return nil, false, nil
 }
 
 // laterRunningRelease returns the plan for the running revision, if a conflict or a pause keeps the spec's earlier release from
@@ -163,9 +180,38 @@ func (p *Plan) onlyRemovesFields() bool {
 // planForDefault plans the rollback to the best revision whose restoration changes the spec. If that revision cannot be
 // restored, it fails: returning to an even older release is the user's decision.
 func (r *request) planForDefault(ranked []Ranked) (*Plan, error) {
+	for i, c := range ranked {
+		p, err := r.restoreByDefault(candidate{c.ReplicaSet, c.Number})
+		if err != nil {
+			return nil, err
+		}
+		if len(p.Steps) > 0 {
+			return p, r.checkSkipped(c, p) // bad release: revision 1
+		}
+
+		// This revision changes nothing. Either it is the release to undo, or a hotfix has overwritten the spec's values.
+		if refusal := r.hotfixError(p); refusal != nil {
+			return r.planBeforeHotfix(ranked[i+1:], refusal)
+		}
+	}
+
 	app := r.state.App
-	var hotfix error
-	for _, c := range ranked {
+	if len(r.state.ReplicaSets) <= 1 {
+		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision. Correct the spec instead", app.Name)
+	}
+	return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision that has worked, is not failing, and differs from the spec. "+
+		"To choose one with --to-revision, list the revisions:\n  %s", app.Name, HistoryCommand(r.target, app.Name))
+}
+
+// planBeforeHotfix continues the search of planForDefault once that has found a hotfix. It returns the refusal, which names the
+// user's choices, unless one of the remaining revisions changes another field of the spec.
+func (r *request) planBeforeHotfix(remaining []Ranked, refusal error) (*Plan, error) {
+	if !isApplied(r.state.App) {
+		return nil, refusal // the conflict would block older revisions too
+	}
+
+	// The spec is applied in spite of the hotfix, as under the conflict policy Yield.
+	for _, c := range remaining {
 		p, err := r.restoreByDefault(candidate{c.ReplicaSet, c.Number})
 		if err != nil {
 			return nil, err
@@ -173,22 +219,11 @@ func (r *request) planForDefault(ranked []Ranked) (*Plan, error) {
 		if len(p.Steps) > 0 {
 			return p, r.checkSkipped(c, p)
 		}
-		if r.isManual && offersAsPrevious(hotfix, c) {
-			break // an older revision would skip that release
-		}
-		hotfix = cmp.Or(hotfix, r.hotfixError(p))
-		if hotfix != nil && !isApplied(app) {
-			break // the conflict would block older revisions too
+		if r.isManual && offersAsPrevious(refusal, c) {
+			break // the previous release differs only in the fields of the hotfix, and an older revision would skip it
 		}
 	}
-	if hotfix != nil {
-		return nil, hotfix
-	}
-	if len(r.state.ReplicaSets) <= 1 {
-		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision. Correct the spec instead", app.Name)
-	}
-	return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no earlier revision that has worked, is not failing, and differs from the spec. "+
-		"To choose one with --to-revision, list the revisions:\n  %s", app.Name, HistoryCommand(r.target, app.Name))
+	return nil, refusal
 }
 
 // checkSkipped fails if the choice skips a revision that may have worked. While another tool holds the Deployment at zero
@@ -198,6 +233,8 @@ func (r *request) checkSkipped(chosen Ranked, plan *Plan) error {
 	if ptr.Deref(s.Deployment.Spec.Replicas, 1) > 0 {
 		return nil
 	}
+
+	// Find the newest revision after the chosen one that the history lacks.
 	var skipped candidate
 	for i := range s.ReplicaSets {
 		c := candidate{&s.ReplicaSets[i], revision.Number(&s.ReplicaSets[i])}
