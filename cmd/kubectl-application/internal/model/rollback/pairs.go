@@ -10,6 +10,15 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
+// A revision has only container ports. The spec also has their settings for the Service, such as servicePort, and those must stay
+// with the right port. So a rollback pairs each port of the revision with the current port that has the same purpose:
+//
+//	revision       current        place in the spec    rule
+//	metrics=9100   metrics=9100   additionalPorts[1]   isIdentical
+//	grpc=9000      grpc=9001      additionalPorts[0]   hasSameName
+//	web=80         http=8080      port                 isMainWithSameProtocol
+//	debug=6060     none
+
 // containerPort is a port of a container. The name may be empty.
 type containerPort struct {
 	number   int64
@@ -25,7 +34,7 @@ func (p containerPort) String() string {
 	return fmt.Sprintf("%s (%d/%s)", printable.Text(p.name), p.number, p.protocol)
 }
 
-func (p containerPort) hasKeyOf(other containerPort) bool {
+func (p containerPort) hasNumberAndProtocolOf(other containerPort) bool {
 	return p.number == other.number && p.protocol == other.protocol
 }
 
@@ -43,79 +52,103 @@ func portsIn(list any) (ports []containerPort) {
 	return ports
 }
 
-// role is a port of the main container under the current spec.
-type role struct {
+// currentPort is a port of the main container under the current spec.
+type currentPort struct {
 	containerPort
 	// position is its index in the container.
 	position int
 	// short is the port according to the short fields, or nil if only spec.deployment has it.
 	short *v1alpha1.Port
-	// entry is its index in spec.additionalPorts, or -1.
-	entry int
-	// restoredEntry is that index after the rollback.
-	restoredEntry int
+	// additionalIndex is its index in spec.additionalPorts, or notAdditional.
+	additionalIndex int
+	// restoredIndex is that index after the rollback.
+	restoredIndex int
 }
 
-func (r *role) isMain() bool { return r.short != nil && r.entry < 0 }
+// notAdditional is the additionalIndex of spec.port, and of a port that only spec.deployment has.
+const notAdditional = -1
 
-// wasExposing reports whether the role's port in the Service belongs to a port of a revision, because it has kept that port's
+// isMain reports whether the port is spec.port.
+func (c *currentPort) isMain() bool { return c.short != nil && c.additionalIndex == notAdditional }
+
+// wasExposing reports whether this port's entry in the Service belongs to a port of a revision, because it has kept that port's
 // name or number, or still targets it. live may be nil.
-func (r *role) wasExposing(old containerPort, live *corev1.Service) bool {
-	if r.short == nil || r.short.ServicePort == nil || r.protocol != old.protocol {
+func (c *currentPort) wasExposing(ofRevision containerPort, live *corev1.Service) bool {
+	if c.short == nil || c.short.ServicePort == nil || c.protocol != ofRevision.protocol {
 		return false
 	}
-	isOld := func(name string, number int32) bool {
-		hasOldName := name != "" && name == old.name
-		return hasOldName || int64(number) == old.number
+	isOfRevision := func(name string, number int32) bool {
+		hasFormerName := name != "" && name == ofRevision.name
+		return hasFormerName || int64(number) == ofRevision.number
 	}
-	if isOld(*r.short.ServicePortName, *r.short.ServicePort) {
+	if isOfRevision(*c.short.ServicePortName, *c.short.ServicePort) {
 		return true
 	}
 	return live != nil && slices.ContainsFunc(live.Spec.Ports, func(p corev1.ServicePort) bool {
-		return p.Port == *r.short.ServicePort && p.Protocol == r.protocol && isOld(p.TargetPort.StrVal, p.TargetPort.IntVal)
+		return p.Port == *c.short.ServicePort && p.Protocol == c.protocol && isOfRevision(p.TargetPort.StrVal, p.TargetPort.IntVal)
 	})
 }
 
-// rolesOf returns the ports that the operator builds for an Application, with their places in the spec.
-func rolesOf(app *v1alpha1.Application, built []containerPort) []*role {
-	short, roles := app.Ports(), make([]*role, len(built))
+// currentPortsOf returns the ports that the operator builds for an Application, with their places in the spec.
+func currentPortsOf(app *v1alpha1.Application, built []containerPort) []*currentPort {
+	short := app.Ports() // spec.port, if it is set, and then spec.additionalPorts
+	firstAdditional := len(short) - len(app.Spec.AdditionalPorts)
+	currentPorts := make([]*currentPort, len(built))
 	for i, port := range built {
-		roles[i] = &role{containerPort: port, position: i, entry: -1}
+		currentPorts[i] = &currentPort{containerPort: port, position: i, additionalIndex: notAdditional}
 		if n := slices.IndexFunc(short, func(p v1alpha1.Port) bool { return int64(p.Port) == port.number && p.Protocol == port.protocol }); n >= 0 {
-			roles[i].short = &short[n]
-			roles[i].entry = n - len(short) + len(app.Spec.AdditionalPorts)
+			currentPorts[i].short = &short[n]
+			if n >= firstAdditional {
+				currentPorts[i].additionalIndex = n - firstAdditional
+			}
 		}
 	}
-	return roles
+	return currentPorts
 }
 
 // successors returns, for each port of a revision, the current port that has taken over its role, or nil. The rules are ordered by
 // the strength of their evidence, so spec.port never gets a port that the spec still has for another purpose, such as metrics.
-func successors(app *v1alpha1.Application, live *corev1.Service, roles []*role, old []containerPort) []*role {
-	paired := make([]*role, len(old))
-	isPaired := map[*role]bool{}
-	for _, fits := range []func(r *role, n int) bool{
-		func(r *role, n int) bool { return r.containerPort == old[n] },
-		func(r *role, n int) bool {
-			isRouted := r.isMain() && app.Spec.Route != nil // a route needs TCP
-			if isRouted && r.protocol != old[n].protocol {
-				return false
-			}
-			return r.name != "" && r.name == old[n].name
-		},
-		func(r *role, n int) bool { return r.isMain() && r.hasKeyOf(old[n]) },
-		func(r *role, n int) bool { return r.isMain() && n == 0 && r.protocol == old[n].protocol },
-		func(r *role, n int) bool { return r.hasKeyOf(old[n]) },
-		func(r *role, n int) bool { return r.wasExposing(old[n], live) },
-		func(r *role, n int) bool {
-			return r.name == "" && old[n].name == "" && r.position == n && r.protocol == old[n].protocol
-		},
-		func(r *role, n int) bool { return r.isMain() && r.protocol == old[n].protocol },
+func successors(app *v1alpha1.Application, live *corev1.Service, currentPorts []*currentPort, ofRevision []containerPort) []*currentPort {
+	// Each rule compares a current port with port n of the revision. The examples name the revision's port first.
+	isIdentical := func(c *currentPort, n int) bool { return c.containerPort == ofRevision[n] }
+	// grpc=9000 has become grpc=9001.
+	hasSameName := func(c *currentPort, n int) bool {
+		isRouted := c.isMain() && app.Spec.Route != nil // a route needs TCP
+		if isRouted && c.protocol != ofRevision[n].protocol {
+			return false
+		}
+		return c.name != "" && c.name == ofRevision[n].name
+	}
+	// web=80 has become http=80.
+	hasSameNumber := func(c *currentPort, n int) bool { return c.hasNumberAndProtocolOf(ofRevision[n]) }
+	isMainWithSameNumber := func(c *currentPort, n int) bool { return c.isMain() && hasSameNumber(c, n) }
+	// web=80 has become http=8080, which is spec.port. That is most likely if web was the first port of its container.
+	isMainWithSameProtocol := func(c *currentPort, n int) bool { return c.isMain() && c.protocol == ofRevision[n].protocol }
+	isMainAndWasFirst := func(c *currentPort, n int) bool { return n == 0 && isMainWithSameProtocol(c, n) }
+	// grpc=9000 has become api=9001, whose servicePort is 9000.
+	hasSameServicePort := func(c *currentPort, n int) bool { return c.wasExposing(ofRevision[n], live) }
+	// The unnamed second port 9000 has become the unnamed second port 9001.
+	isUnnamedAtSamePosition := func(c *currentPort, n int) bool {
+		return c.name == "" && ofRevision[n].name == "" && c.position == n && c.protocol == ofRevision[n].protocol
+	}
+
+	// Each rule pairs only the ports that the earlier rules have left.
+	paired := make([]*currentPort, len(ofRevision))
+	isPaired := map[*currentPort]bool{}
+	for _, fits := range []func(c *currentPort, n int) bool{
+		isIdentical,
+		hasSameName,
+		isMainWithSameNumber,
+		isMainAndWasFirst,
+		hasSameNumber,
+		hasSameServicePort,
+		isUnnamedAtSamePosition,
+		isMainWithSameProtocol,
 	} {
-		for _, r := range roles {
-			for n := 0; n < len(old) && !isPaired[r]; n++ {
-				if paired[n] == nil && fits(r, n) {
-					paired[n], isPaired[r] = r, true
+		for _, c := range currentPorts {
+			for n := 0; n < len(ofRevision) && !isPaired[c]; n++ {
+				if paired[n] == nil && fits(c, n) {
+					paired[n], isPaired[c] = c, true
 				}
 			}
 		}

@@ -29,22 +29,22 @@ func (e *editor) setPorts() error {
 
 	// Pair each port of the revision with the current port that has its role.
 	before := e.edited.DeepCopy()
-	roles := rolesOf(app, portsIn(e.built.at(path)))
-	old := portsIn(e.wanted.at(path))
-	paired := successors(app, e.service, roles, old)
+	currentPorts := currentPortsOf(app, portsIn(e.built.at(path)))
+	ofRevision := portsIn(e.wanted.at(path))
+	paired := successors(app, e.service, currentPorts, ofRevision)
 	// With spec.expose, a new spec.port would add a port to the Service.
-	canAddMainPort := app.Spec.Port == nil && app.Spec.Expose == "" && !slices.ContainsFunc(roles, isInLongForm)
-	if canAddMainPort && len(old) > 0 && paired[0] == nil && old[0].protocol == corev1.ProtocolTCP {
-		paired[0] = &role{containerPort: containerPort{protocol: corev1.ProtocolTCP}, short: &v1alpha1.Port{}, entry: -1}
+	canAddMainPort := app.Spec.Port == nil && app.Spec.Expose == "" && !slices.ContainsFunc(currentPorts, isInLongForm)
+	if canAddMainPort && len(ofRevision) > 0 && paired[0] == nil && ofRevision[0].protocol == corev1.ProtocolTCP {
+		paired[0] = &currentPort{containerPort: containerPort{protocol: corev1.ProtocolTCP}, short: &v1alpha1.Port{}, additionalIndex: notAdditional}
 	}
 
 	// Write the short fields.
-	if err := e.setAdditionalPorts(roles, paired, itemsOf(e.wanted.at(path))); err != nil {
+	if err := e.setAdditionalPorts(currentPorts, paired, itemsOf(e.wanted.at(path))); err != nil {
 		return err
 	}
-	if n := slices.IndexFunc(paired, func(r *role) bool { return r != nil && r.isMain() }); n >= 0 {
+	if n := slices.IndexFunc(paired, func(c *currentPort) bool { return c != nil && c.isMain() }); n >= 0 {
 		inLongForm := portsIn(ownership.ValueAt(e.edited.Object, spec.LongPath(path)))
-		if err := e.setMainPort(paired[n].containerPort, old[n], inLongForm); err != nil {
+		if err := e.setMainPort(paired[n].containerPort, ofRevision[n], inLongForm); err != nil {
 			return err
 		}
 	} else if app.Spec.Port != nil {
@@ -56,24 +56,24 @@ func (e *editor) setPorts() error {
 		return nil
 	}
 	e.remove(spec.LongPath(path))
-	if err := e.adjustService(roles, paired); err != nil {
+	if err := e.adjustService(currentPorts, paired); err != nil {
 		return err
 	}
 	return e.build()
 }
 
-func isInLongForm(r *role) bool { return r != nil && r.short == nil }
+func isInLongForm(c *currentPort) bool { return c != nil && c.short == nil }
 
 // setAdditionalPorts writes the entries in the revision's order. An entry keeps its settings for the Service, and a port
 // that the spec lacks gets none.
-func (e *editor) setAdditionalPorts(roles, paired []*role, items []any) error {
+func (e *editor) setAdditionalPorts(currentPorts, paired []*currentPort, items []any) error {
 	current := itemsOf(ownership.ValueAt(e.edited.Object, specPath(additionalPorts)))
-	takesNew := len(current) > 0 || !slices.ContainsFunc(roles, isInLongForm)
+	takesNew := len(current) > 0 || !slices.ContainsFunc(currentPorts, isInLongForm)
 	room := maxAdditionalPorts - len(current)
 	var entries []any
 	for n, port := range portsIn(items) {
-		switch r := paired[n]; {
-		case r == nil:
+		switch c := paired[n]; {
+		case c == nil:
 			isSupported, err := e.isSupported(additionalPorts)
 			if err != nil {
 				return err
@@ -88,11 +88,11 @@ func (e *editor) setAdditionalPorts(roles, paired []*role, items []any) error {
 			if e.child.App.Spec.Expose != "" {
 				e.warn("the port %s is restored in the container only, because a revision does not record the Service: set its servicePort if clients need it", port)
 			}
-		case isInLongForm(r):
+		case isInLongForm(c):
 			takesNew = false
-		case !r.isMain():
-			r.restoredEntry = len(entries)
-			entries = append(entries, withPort(fieldsOf(current[r.entry]), r.containerPort, port))
+		case !c.isMain():
+			c.restoredIndex = len(entries)
+			entries = append(entries, withPort(fieldsOf(current[c.additionalIndex]), c.containerPort, port))
 		}
 	}
 	if len(entries) > 0 {

@@ -16,30 +16,30 @@ import (
 var partialPortsPath = fieldpath.MakePathOrDie("spec", "service", "spec", "ports")
 
 // adjustService keeps the Service valid after the short fields have received the revision's ports.
-func (e *editor) adjustService(roles, paired []*role) error {
+func (e *editor) adjustService(currentPorts, paired []*currentPort) error {
 	app, err := kube.AsApplication(e.edited)
 	if err != nil {
 		return err
 	}
 	ports := app.Ports()
 	hasServicePort := slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.ServicePort != nil })
-	for _, r := range roles {
-		if r.short == nil || slices.Contains(paired, r) {
+	for _, c := range currentPorts {
+		if c.short == nil || slices.Contains(paired, c) {
 			continue
 		}
 		needsMainPort := !hasServicePort || app.Spec.Route != nil
-		if r.isMain() && app.Spec.Expose != "" && needsMainPort {
+		if c.isMain() && app.Spec.Expose != "" && needsMainPort {
 			return errors.New("the revision's main container has no port for spec.port, so the Service would not reach it: remove spec.expose first")
 		}
-		e.dropPort(r)
+		e.dropPort(c)
 	}
-	hadServicePort := slices.ContainsFunc(roles, func(r *role) bool { return r.short != nil && r.short.ServicePort != nil })
+	hadServicePort := slices.ContainsFunc(currentPorts, func(c *currentPort) bool { return c.short != nil && c.short.ServicePort != nil })
 	if hadServicePort && !hasServicePort && ownership.ValueAt(e.edited.Object, partialPortsPath) == nil {
 		return errors.New("the revision's main container has none of the Service's ports in spec.additionalPorts: remove spec.expose and those ports first")
 	}
-	for _, r := range paired {
-		if r != nil && r.short != nil && r.short.ServicePort != nil {
-			if err := e.keepDistinct(r, app); err != nil {
+	for _, c := range paired {
+		if c != nil && c.short != nil && c.short.ServicePort != nil {
+			if err := e.keepDistinct(c, app); err != nil {
 				return err
 			}
 		}
@@ -49,16 +49,16 @@ func (e *editor) adjustService(roles, paired []*role) error {
 
 // dropPort warns of a port that has left the short fields. It removes the port's item in spec.service, which would otherwise
 // become a port of its own.
-func (e *editor) dropPort(r *role) {
-	if r.short.ServicePort == nil {
-		if !r.isMain() {
-			e.warn("the revision lacks the port %s, so it is removed from spec.additionalPorts", r.containerPort)
+func (e *editor) dropPort(c *currentPort) {
+	if c.short.ServicePort == nil {
+		if !c.isMain() {
+			e.warn("the revision lacks the port %s, so it is removed from spec.additionalPorts", c.containerPort)
 		}
 		return
 	}
-	e.warn("the revision lacks the port %s, so it is removed from the spec, and the Service loses its port %d", r.containerPort, *r.short.ServicePort)
-	item := join(partialPortsPath, fieldpath.PathElement{Key: portKey("port", *r.short.ServicePort, r.protocol)})
-	if before := ownership.ValueAt(e.edited.Object, item); before != nil && portOfPartial(before).protocol == r.protocol {
+	e.warn("the revision lacks the port %s, so it is removed from the spec, and the Service loses its port %d", c.containerPort, *c.short.ServicePort)
+	item := join(partialPortsPath, fieldpath.PathElement{Key: portKey("port", *c.short.ServicePort, c.protocol)})
+	if before := ownership.ValueAt(e.edited.Object, item); before != nil && portOfPartial(before).protocol == c.protocol {
 		e.serviceSteps = append(e.serviceSteps, spec.Step{Path: item, Before: before})
 		e.remove(item)
 	}
@@ -71,18 +71,18 @@ func portOfPartial(item any) containerPort {
 
 // keepDistinct states the current number or name of a Service's port, if the value that follows from the restored container port
 // would not distinguish it from the other ports. app has the restored ports.
-func (e *editor) keepDistinct(r *role, app *v1alpha1.Application) error {
+func (e *editor) keepDistinct(c *currentPort, app *v1alpha1.Application) error {
 	ports := app.Ports()
 	n := 0
-	if !r.isMain() {
-		n = len(ports) - len(app.Spec.AdditionalPorts) + r.restoredEntry
+	if !c.isMain() {
+		n = len(ports) - len(app.Spec.AdditionalPorts) + c.restoredIndex
 	}
 	port := ports[n]
 	others := slices.DeleteFunc(slices.Delete(slices.Clone(ports), n, n+1), func(p v1alpha1.Port) bool { return p.ServicePort == nil })
 
 	// Keep the number if another port of the Service has the restored one.
-	if r.isMain() && slices.ContainsFunc(others, func(p v1alpha1.Port) bool { return *p.ServicePort == *port.ServicePort && p.Protocol == port.Protocol }) {
-		spec.Put(e.edited, specPath("servicePort"), int64(*r.short.ServicePort))
+	if c.isMain() && slices.ContainsFunc(others, func(p v1alpha1.Port) bool { return *p.ServicePort == *port.ServicePort && p.Protocol == port.Protocol }) {
+		spec.Put(e.edited, specPath("servicePort"), int64(*c.short.ServicePort))
 	}
 
 	// Keep the name if the restored one is empty or taken, in the short fields or in spec.service.
@@ -90,7 +90,7 @@ func (e *editor) keepDistinct(r *role, app *v1alpha1.Application) error {
 		return *port.ServicePortName == "" || *p.ServicePortName == *port.ServicePortName
 	})
 	for _, item := range itemsOf(ownership.ValueAt(e.edited.Object, partialPortsPath)) {
-		if portOfPartial(item).hasKeyOf(containerPort{number: int64(*port.ServicePort), protocol: port.Protocol}) {
+		if portOfPartial(item).hasNumberAndProtocolOf(containerPort{number: int64(*port.ServicePort), protocol: port.Protocol}) {
 			if fieldsOf(item)["name"] != nil {
 				return nil // spec.service names the port
 			}
@@ -98,13 +98,13 @@ func (e *editor) keepDistinct(r *role, app *v1alpha1.Application) error {
 		}
 		isAmbiguous = isAmbiguous || *port.ServicePortName == "" || fieldsOf(item)["name"] == *port.ServicePortName
 	}
-	switch name := *r.short.ServicePortName; {
+	switch name := *c.short.ServicePortName; {
 	case !isAmbiguous || name == *port.ServicePortName:
 		return nil
-	case r.isMain():
+	case c.isMain():
 		return e.setName("servicePortName", name, *port.ServicePortName)
 	default:
-		spec.Put(e.edited, fieldpath.MakePathOrDie("spec", additionalPorts, r.restoredEntry, "servicePortName"), name)
+		spec.Put(e.edited, fieldpath.MakePathOrDie("spec", additionalPorts, c.restoredIndex, "servicePortName"), name)
 		return nil
 	}
 }
