@@ -38,7 +38,7 @@ type lastProgress struct {
 
 // keepDeadline turns a pending verdict into a failure at the progress deadline, if the Deployment controller would not.
 func (t *Tracker) keepDeadline(v Verdict, s *state.State, now time.Time) Verdict {
-	if v.Outcome != Pending || !v.isCausedByPods || !isApplied(s) || t.watched != nil {
+	if v.Outcome != Pending || !v.isCausedByPods || !isApplied(s) || t.hasRolledOut {
 		return v
 	}
 	current := revision.Current(s.Deployment, s.ReplicaSets)

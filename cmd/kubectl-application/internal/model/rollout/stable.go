@@ -13,52 +13,87 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
+// A Deployment has rolled out as soon as its pods are available, but they may crash a moment later. So the pods of the rollout
+// are watched for a period. An example with one replica and a period of a minute:
+//
+//	second   event                           watched   verdict
+//	0        pod a is starting               none      pending
+//	10       a is ready: rolled out          a         pending until second 70
+//	20       a is evicted                    none      pending
+//	30       its replacement b is ready      b         pending until second 90
+//	40       an autoscaler adds pod c        b         pending until second 90
+//	90       b is still ready, c is not yet  b         succeeded
+
 // awaitStability holds back the success of a release until the pods of its rollout have been up for their period. Pods that are
-// added later, as by an autoscaler, neither prolong nor fail that period. The pods are the active ones of the release.
+// added later, as by an autoscaler, neither prolong nor fail that period. v is the verdict on this read alone, and the pods are
+// the active ones of the release. A Verdict without an Outcome is pending.
 func (t *Tracker) awaitStability(v Verdict, o observation, pods []*corev1.Pod) Verdict {
 	if t.StableFor == 0 || o.podsUnknown {
 		return v
 	}
 
-	// Choose the pods to watch once the release has rolled out, and again if all of them are gone.
-	isUnwatched := func(pod *corev1.Pod) bool { return !t.watched.Has(pod.UID) }
-	watched := slices.DeleteFunc(slices.Clone(pods), isUnwatched)
+	// Choose the pods to watch once the release has rolled out, and again if none of them is watched any longer.
+	watched := t.watchedAmong(pods)
 	if len(watched) == 0 && v.Outcome == Succeeded {
-		// The Deployment may still count pods that are gone.
-		hasLostPods := t.watched != nil || t.hasEndedPods()
-		if hasLostPods && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1)) {
-			return Verdict{Message: "waiting until the missing pods are replaced", isCausedByPods: true}
+		if t.awaitsReplacements(o, pods) {
+			return Verdict{Message: "waiting until the missing pods are replaced", isCausedByPods: true} // second 20
 		}
-		completed := podhealth.RolloutOf(o.deployment).CompletedAt
-		if t.hasEndedPods() {
-			completed = time.Time{} // the replacements are watched too
-		}
-		t.watched = podsOfRollout(pods, completed)
-		watched = slices.DeleteFunc(slices.Clone(pods), isUnwatched)
+		t.startWatching(o, pods) // seconds 10 and 30
+		watched = t.watchedAmong(pods)
 	}
 	if len(watched) == 0 {
-		return v
+		return v // second 0
 	}
 
-	// The period goes on while the release waits only for pods that were added later.
+	if v.Outcome == Succeeded || t.lacksOnlyReadyPods(v, o, pods) {
+		return t.judgeWatched(o, watched, pods)
+	}
+	return v
+}
+
+func (t *Tracker) watchedAmong(pods []*corev1.Pod) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return !t.watched.Has(pod.UID) })
+}
+
+// awaitsReplacements reports whether a release without watched pods has lost pods that are not replaced yet. The Deployment may
+// still count them as available.
+func (t *Tracker) awaitsReplacements(o observation, pods []*corev1.Pod) bool {
+	hasLostPods := t.hasRolledOut || t.hasEndedPods()
+	return hasLostPods && len(pods) < int(ptr.Deref(o.deployment.Spec.Replicas, 1))
+}
+
+// startWatching chooses the pods that have to stay up. countEndedPods drops that choice if a pod is evicted or exits.
+func (t *Tracker) startWatching(o observation, pods []*corev1.Pod) {
+	completed := podhealth.RolloutOf(o.deployment).CompletedAt
+	if t.hasEndedPods() {
+		completed = time.Time{} // the replacements are watched too
+	}
+	t.watched = podsOfRollout(pods, completed)
+	t.hasRolledOut = true
+}
+
+// lacksOnlyReadyPods reports whether a verdict is pending only because some pods are not available, while none crashes. Those
+// may be later pods, as c is from second 40, so the watched pods decide.
+func (t *Tracker) lacksOnlyReadyPods(v Verdict, o observation, pods []*corev1.Pod) bool {
 	isWaitingForPods := v.Outcome == Pending && v.isCausedByPods && failureAfterGrace(o.app) == nil
-	lacksOnlyLaterPods := isWaitingForPods && o.restart == nil && !t.hasCrashing(pods, o.now)
-	if v.Outcome != Succeeded && !lacksOnlyLaterPods {
-		return v
-	}
+	return isWaitingForPods && o.restart == nil && !t.hasCrashing(pods, o.now)
+}
 
+// judgeWatched returns the verdict on the watched pods, which are a part of the release's pods.
+func (t *Tracker) judgeWatched(o observation, watched, pods []*corev1.Pod) Verdict {
 	if i := slices.IndexFunc(watched, func(pod *corev1.Pod) bool { return !t.histories[pod.UID].isReady }); i >= 0 {
 		return Verdict{Message: fmt.Sprintf("pod %s is no longer ready", watched[i].Name) + counts(o.deployment), isCausedByPods: true}
 	}
 	if loss := t.describeLostPods(o, pods); loss != "" {
 		return Verdict{Message: loss} // a drain or a quota is no reason to roll the release back
 	}
+
 	since, _ := t.allUpSince(watched, o.now)
 	p := t.period(watched)
-	v = success(o)
+	v := success(o)
 	v.Message += p.caveat
 	if o.now.Sub(since) >= p.length {
-		return v
+		return v // second 90
 	}
 	return t.duringPeriod(v, o, pods, p, since)
 }

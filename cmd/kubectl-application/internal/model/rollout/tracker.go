@@ -33,7 +33,9 @@ type Tracker struct {
 	suspects []*corev1.Pod
 	// startFailure outlasts the pods, for the verdict at zero replicas.
 	startFailure startFailure
-	// watched are the pods that have to stay up. It is nil until the release has rolled out, and empty after a pod has ended.
+	// hasRolledOut is set once awaitStability has seen the rollout complete. Without StableFor, it is never set.
+	hasRolledOut bool
+	// watched are the pods that have to stay up. There are none before the rollout, and none right after a pod has ended.
 	watched sets.Set[types.UID]
 	// evicted are the pods of the release that their nodes have evicted, and exited those that have ended by themselves.
 	// lastEviction and lastExit describe the latest ones.
