@@ -97,7 +97,7 @@ func (r *AppliedFile) applyServerSide(ctx context.Context, c *kube.Client, live,
 		r.Warning = fmt.Sprintf("other managers own fields of the Application itself, so an apply as %q would conflict: %s. "+
 			"This diff assumes that the apply is forced; if another manager applies the file, name it with --field-manager", r.Method.Manager, listConflicts(found))
 	}
-	// Whichever tool the manager belongs to, it absorbs exactly the recorded entries of client-side apply, because the file
+	// Whichever tool the manager belongs to, it migrates exactly the recorded entries of client-side apply, because the file
 	// replaces the one that was applied client-side.
 	r.Application, err = mergeServerSide(intent, live, func(e managedfields.Entry) bool { return migrates && tools.IsClientSide(e) })
 	return err

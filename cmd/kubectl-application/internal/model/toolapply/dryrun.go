@@ -60,7 +60,7 @@ func (p *prediction) admitOrBlame(ctx context.Context, merged *unstructured.Unst
 	}
 	// The server's error names no owner, and often not the other field. So remove parts until the object is valid.
 	unmigrated := p.owners.Filter(func(e managedfields.Entry) bool {
-		return p.Method.Wrote(e) && p.Method.Absorbs(e) && !p.Method.AbsorbsFirst(e)
+		return p.Method.Wrote(e) && p.Method.MigratesNow(e) && !p.Method.MigratesFirst(e)
 	})
 	parts := p.partsOutsideManifest(merged, slices.Concat(p.others(), unmigrated), func(managedfields.Entry, fieldpath.Path) bool { return true })
 	for _, part := range p.besideChangedFields(merged, nil) {

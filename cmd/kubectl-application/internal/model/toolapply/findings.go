@@ -130,7 +130,7 @@ func (p *prediction) findReplicaChange(after *unstructured.Unstructured) {
 	case finding.Live == nil || equal(finding.Live, count):
 	case finding.Desired == nil:
 		finding.Desired = count
-		finding.NeedsOwner = !slices.ContainsFunc(owners, func(e managedfields.Entry) bool { return !p.Method.Wrote(e) && !p.Method.Absorbs(e) })
+		finding.NeedsOwner = !slices.ContainsFunc(owners, func(e managedfields.Entry) bool { return !p.Method.Wrote(e) && !p.Method.MigratesNow(e) })
 		p.add(finding)
 	case p.isScaledToZero():
 		p.add(p.finding(Overwritten, ReplicasPath, managedfields.Entries{{Manager: managedfields.ScaledToZero}}))
@@ -172,9 +172,9 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 			}
 		}
 		finding := p.finding(Overwritten, path, p.othersWithin(path))
-		absorbsAllOwners := !slices.ContainsFunc(finding.Owners, func(e managedfields.Entry) bool { return !p.Method.Absorbs(e) })
+		migratesAllOwners := !slices.ContainsFunc(finding.Owners, func(e managedfields.Entry) bool { return !p.Method.MigratesNow(e) })
 		leavesWithParent := isDropped && !finding.InManifest && !path.Equals(part)
-		finding.NeedsOwner = absorbsAllOwners && !leavesWithParent
+		finding.NeedsOwner = migratesAllOwners && !leavesWithParent
 		p.add(finding)
 	}
 }
@@ -207,7 +207,7 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 			continue
 		}
 		if path[len(path)-1].Key == nil {
-			finding.Owners = finding.Owners.Filter(func(e managedfields.Entry) bool { return e.Fields.Leaves().Has(path) && !p.Method.Absorbs(e) })
+			finding.Owners = finding.Owners.Filter(func(e managedfields.Entry) bool { return e.Fields.Leaves().Has(path) && !p.Method.MigratesNow(e) })
 		}
 		isLeftover := len(finding.Owners) > 0
 		if isCopy {
@@ -229,7 +229,7 @@ func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 		isFromController := scaler.IsHorizontalPodAutoscaler() && owner.Subresource == ""
 		isBookkeeping := isFromController || path.Equals(tools.LastAppliedPath) ||
 			managedfields.IsWithin(path, finalizersPath) || managedfields.IsWithin(path, ownerReferencesPath)
-		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.Absorbs(owner)
+		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.MigratesNow(owner)
 	})
 	for _, part := range parts {
 		finding := p.finding(NotInManifest, part, p.othersWithin(part))

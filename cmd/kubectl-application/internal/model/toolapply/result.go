@@ -26,7 +26,7 @@ const (
 )
 
 // Handover is the field manager that holds a value which the deployment tool would otherwise delete. It never writes.
-// Its name does not begin with "kubectl", because Flux absorbs such managers.
+// Its name does not begin with "kubectl", because Flux migrates such managers.
 const Handover = "handover"
 
 // ReplicasPath is the path of a workload's replica count.
@@ -45,7 +45,7 @@ type Finding struct {
 	Excludes fieldpath.Path
 	// SameValue is set if the API server would store the live value again, so that only the spelling differs.
 	SameValue bool
-	// NeedsOwner is set if the apply deletes the field unless a manager that the tool does not absorb takes it.
+	// NeedsOwner is set if the apply deletes the field unless a manager that the tool does not migrate takes it.
 	NeedsOwner bool
 	// NeedsMigration is set if the field belongs to the tool's own client-side entry, which the tool folds only after a
 	// Server-Side Apply has succeeded.

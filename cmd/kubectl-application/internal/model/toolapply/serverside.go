@@ -42,11 +42,11 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 			return nil, err
 		}
 	}
-	migrates := slices.ContainsFunc(p.owners, p.Method.Absorbs)
+	migrates := slices.ContainsFunc(p.owners, p.Method.MigratesNow)
 	migratesFirst := migrates && !p.Method.MigratesLate
 	if after == nil && !migratesFirst {
-		after, err = p.mergeAndAdmit(ctx, p.Method.AbsorbsFirst)
-		if rejection != nil && len(p.Findings) == 0 && !slices.ContainsFunc(p.owners, p.Method.AbsorbsFirst) {
+		after, err = p.mergeAndAdmit(ctx, p.Method.MigratesFirst)
+		if rejection != nil && len(p.Findings) == 0 && !slices.ContainsFunc(p.owners, p.Method.MigratesFirst) {
 			return nil, p.rejected(rejection)
 		} else if err != nil {
 			return nil, err
@@ -56,15 +56,15 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 		return after, nil
 	}
 	p.estimate(p.Method.Name + " migrates managedFields entries to its own as part of the apply, which a dry run cannot show")
-	return p.mergeAndAdmit(ctx, p.Method.Absorbs)
+	return p.mergeAndAdmit(ctx, p.Method.MigratesNow)
 }
 
 // mergeAndAdmit returns the result of mergeServerSide as the API server would store it.
-func (p *prediction) mergeAndAdmit(ctx context.Context, absorbs func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
+func (p *prediction) mergeAndAdmit(ctx context.Context, migrates func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
 	if slices.ContainsFunc(p.owners, func(e managedfields.Entry) bool { return e.Subresource == "" && e.APIVersion != p.Live.GetAPIVersion() }) {
 		p.estimate("some fields are recorded in another API version, which only the API server can convert")
 	}
-	merged, err := mergeServerSide(p.intent, p.Live, absorbs)
+	merged, err := mergeServerSide(p.intent, p.Live, migrates)
 	if err != nil {
 		return nil, err
 	}
@@ -79,9 +79,9 @@ func (p *prediction) mergeAndAdmit(ctx context.Context, absorbs func(managedfiel
 	return nil, p.rejected(err)
 }
 
-// mergeServerSide returns the object after an apply by a manager that has absorbed the selected entries, and has taken
+// mergeServerSide returns the object after an apply by a manager that has migrated the selected entries, and has taken
 // all conflicting fields.
-func mergeServerSide(intent *ownership.Intent, live *unstructured.Unstructured, absorbs func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
+func mergeServerSide(intent *ownership.Intent, live *unstructured.Unstructured, migrates func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
 	owners, err := intent.Owners(live)
 	if err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func mergeServerSide(intent *ownership.Intent, live *unstructured.Unstructured, 
 	live = live.DeepCopy()
 	applier, rewrite := intent.Manager(), &ownership.Rewrite{}
 	for _, entry := range owners {
-		if entry.Manager == applier || absorbs(entry) {
+		if entry.Manager == applier || migrates(entry) {
 			entry.Manager, entry.APIVersion = applier, live.GetAPIVersion()
 		}
 		rewrite.Add(entry.Fields, entry.Manager, entry.APIVersion, metav1.Now())
@@ -118,7 +118,7 @@ func mergeServerSide(intent *ownership.Intent, live *unstructured.Unstructured, 
 
 // blocks reports whether a conflict makes the tool's apply fail.
 func (p *prediction) blocks(conflict ownership.Conflict) bool {
-	return !p.Method.Overwrites() && !p.Method.AbsorbsFirst(managedfields.Entry{Manager: conflict.Owner()})
+	return !p.Method.Overwrites() && !p.Method.MigratesFirst(managedfields.Entry{Manager: conflict.Owner()})
 }
 
 // conflictsOf maps the causes of a rejected apply to managedFields entries. A cause names its manager only in its

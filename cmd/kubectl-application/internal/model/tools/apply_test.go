@@ -76,8 +76,8 @@ func TestOnlyHelmAndArgoCDMigrateManagedFieldsBeforeTheirApplyIsValidated(t *tes
 		{ArgoCD, "argocd-controller", false}, {Flux, "kubectl-edit", false}, {Kubectl, ClientSideManager, false},
 	} {
 		method, e := c.tool.MethodFor(&metav1.ObjectMeta{}, &metav1.ObjectMeta{}, true, new(true)), entry(c.manager, update)
-		if !method.Absorbs(e) || method.AbsorbsFirst(e) != c.want {
-			t.Errorf("%s absorbs %s: %t, first: %t; want true, %t", c.tool.Manager, c.manager, method.Absorbs(e), method.AbsorbsFirst(e), c.want)
+		if !method.MigratesNow(e) || method.MigratesFirst(e) != c.want {
+			t.Errorf("%s migrates %s: %t, first: %t; want true, %t", c.tool.Manager, c.manager, method.MigratesNow(e), method.MigratesFirst(e), c.want)
 		}
 	}
 }

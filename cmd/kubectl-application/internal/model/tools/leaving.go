@@ -14,9 +14,6 @@ func (p Protection) Deployer() *Tool {
 // adopted objects. The sentences call those objects "them".
 func (t *Tool) Leaving() []string { return leaving[t] }
 
-// RunsHelm reports whether the tool installs charts, whose releases choose their own namespaces.
-func (t *Tool) RunsHelm() bool { return t == Helm || t == FluxHelm }
-
 // HelmPage is the manual's page on moving a chart so that all its values keep working.
 const HelmPage = "deploy/docs/adopt-helm.md"
 

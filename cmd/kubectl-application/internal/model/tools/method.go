@@ -81,21 +81,22 @@ func (t *Tool) ServerSideSetting() string {
 	return ""
 }
 
-// Absorbs reports whether this apply folds an entry into the tool's own.
-func (m Method) Absorbs(entry managedfields.Entry) bool {
+// MigratesNow reports whether this apply folds an entry into the tool's own. Unlike [Tool.Migrates], it depends on
+// the method: a client-side apply, for example, migrates nothing.
+func (m Method) MigratesNow(entry managedfields.Entry) bool {
 	return !m.ClientSide && m.migrates && m.Migrates(entry)
 }
 
-// AbsorbsFirst reports whether this apply folds an entry into the tool's own before the API server validates the result.
-func (m Method) AbsorbsFirst(entry managedfields.Entry) bool {
+// MigratesFirst reports whether this apply folds an entry into the tool's own before the API server validates the result.
+func (m Method) MigratesFirst(entry managedfields.Entry) bool {
 	isEarly := !m.MigratesLate || entry.Name == m.migratesEarly
-	return m.Absorbs(entry) && isEarly
+	return m.MigratesNow(entry) && isEarly
 }
 
 // IsCorrection reports whether an entry stems from the tool's drift correction, and outlasts this apply. Its values are
 // those of an earlier manifest, but the API server treats it as another owner.
 func (m Method) IsCorrection(entry managedfields.Entry) bool {
-	return !m.ClientSide && !m.Absorbs(entry) && m.corrected(entry)
+	return !m.ClientSide && !m.MigratesNow(entry) && m.corrected(entry)
 }
 
 // corrected recognises a drift correction by the lack of the marks that a client-side release would own.
