@@ -98,7 +98,7 @@ func (p *prediction) admitOrBlame(ctx context.Context, merged *unstructured.Unst
 			}
 		}
 		if finding.Excludes != nil {
-			finding.Desired = ownership.ValueAt(p.stored.Object, finding.Excludes)
+			finding.Desired = ownership.ValueAt(p.normalizedManifest.Object, finding.Excludes)
 		}
 		p.add(finding)
 	}
@@ -111,7 +111,7 @@ func (p *prediction) besideChangedFields(merged *unstructured.Unstructured, pare
 	fields, _ := ownership.ValueAt(merged.Object, parent).(map[string]any)
 	hasChanged := p.changedField(parent) != nil
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		if path := append(parent.Copy(), fieldpath.FieldNameElement(name)); ownership.ValueAt(p.stored.Object, path) != nil {
+		if path := append(parent.Copy(), fieldpath.FieldNameElement(name)); ownership.ValueAt(p.normalizedManifest.Object, path) != nil {
 			parts = append(parts, p.besideChangedFields(merged, path)...)
 		} else if hasChanged {
 			parts = append(parts, path)
@@ -126,7 +126,7 @@ func (p *prediction) changedField(parent fieldpath.Path) fieldpath.Path {
 	if len(parent) == 0 || nameOf(parent[:1]) != "spec" || slices.ContainsFunc(parent, func(e fieldpath.PathElement) bool { return e.FieldName == nil }) {
 		return nil
 	}
-	fields, _ := ownership.ValueAt(p.stored.Object, parent).(map[string]any)
+	fields, _ := ownership.ValueAt(p.normalizedManifest.Object, parent).(map[string]any)
 	var changed []fieldpath.Path
 	for name, desired := range fields {
 		if path := append(parent.Copy(), fieldpath.FieldNameElement(name)); isScalar(desired) && !equal(desired, ownership.ValueAt(p.Live.Object, path)) {
@@ -145,7 +145,7 @@ func (p *prediction) changedField(parent fieldpath.Path) fieldpath.Path {
 // addedSibling returns the only field that the manifest adds beside a part, such as another handler of a probe, or nil.
 func (p *prediction) addedSibling(part fieldpath.Path) fieldpath.Path {
 	parent := part[:len(part)-1]
-	fields, _ := ownership.ValueAt(p.stored.Object, parent).(map[string]any)
+	fields, _ := ownership.ValueAt(p.normalizedManifest.Object, parent).(map[string]any)
 	var added []fieldpath.Path
 	for name := range fields {
 		if path := append(parent.Copy(), fieldpath.FieldNameElement(name)); ownership.ValueAt(p.Live.Object, path) == nil {

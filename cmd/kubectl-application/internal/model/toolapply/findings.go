@@ -50,10 +50,10 @@ func (p *prediction) compare(after *unstructured.Unstructured) (*typed.Compariso
 
 func (p *prediction) finding(effect Effect, path fieldpath.Path, owners managedfields.Entries) Finding {
 	stored := storedPath(p.Live, path)
-	desired := ownership.ValueAt(p.stored.Object, stored)
+	desired := ownership.ValueAt(p.normalizedManifest.Object, stored)
 	return Finding{
 		Effect: effect, Path: path.Copy(), Owners: owners, Desired: desired, Live: ownership.ValueAt(p.Live.Object, stored),
-		InManifest: desired != nil || managedfields.Holds(p.intent.Fields(), path), IsText: !stored.Equals(path),
+		InManifest: desired != nil || managedfields.Holds(p.intent.Fields(), path), IsStringData: !stored.Equals(path),
 	}
 }
 
@@ -156,7 +156,7 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 	for path := range lost.All() {
 		isRemoved := !changes.Modified.Has(path)
 		isRemovedDefault := isRemoved && isDefault(p.Live, path)
-		isOmittedCount := path.Equals(ReplicasPath) && ownership.ValueAt(p.stored.Object, path) == nil
+		isOmittedCount := path.Equals(ReplicasPath) && ownership.ValueAt(p.normalizedManifest.Object, path) == nil
 		if path.Equals(tools.LastAppliedPath) || isRemovedDefault || isOmittedCount {
 			continue
 		}
@@ -236,7 +236,7 @@ func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 		finding.IsDeletedByKubectl = p.wouldKubectlDelete(part, finding.Owners)
 		p.add(finding)
 	}
-	if p.Method.ClientSide && p.isScaledToZero() && ownership.ValueAt(p.stored.Object, ReplicasPath) == nil {
+	if p.Method.ClientSide && p.isScaledToZero() && ownership.ValueAt(p.normalizedManifest.Object, ReplicasPath) == nil {
 		p.add(p.finding(NotInManifest, ReplicasPath, managedfields.Entries{{Manager: managedfields.ScaledToZero}}))
 	}
 }
@@ -267,7 +267,7 @@ func (p *prediction) partsOutsideManifest(
 	found := fieldpath.NewSet()
 	for _, owner := range owners {
 		for path := range owner.Fields.Leaves().All() {
-			isInManifest := managedfields.Holds(p.intent.Fields(), path) || ownership.ValueAt(p.stored.Object, path) != nil
+			isInManifest := managedfields.Holds(p.intent.Fields(), path) || ownership.ValueAt(p.normalizedManifest.Object, path) != nil
 			if part := p.partOf(path); !isInManifest && ownership.ValueAt(object.Object, path) != nil && !ownership.IsKey(part) &&
 				!isCollection(part) && selects(owner, path) {
 				found.Insert(part)

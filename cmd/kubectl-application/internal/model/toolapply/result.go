@@ -53,8 +53,8 @@ type Finding struct {
 	// NeedsPatch is set if no apply removes the field, because it has no owner or the API server restores it as a default.
 	// Excludes is then the field that must change in the same request. Neither path leads through a list.
 	NeedsPatch bool
-	// IsText is set for a key of a Secret's stringData. It is never stored, so it conflicts even with the same value.
-	IsText bool
+	// IsStringData is set for a key of a Secret's stringData. It is never stored, so it conflicts even with the same value.
+	IsStringData bool
 	// IsRepeated is set for a list item whose key occurs more than once. A client-side patch cannot tell the
 	// occurrences apart, and a Server-Side Apply conflicts with their owner even for the same value.
 	IsRepeated bool
