@@ -13,6 +13,21 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
+// A finding comes from three versions of an object: the live one, the manifest, and the object after the apply. In this
+// example, Argo CD applies a Deployment server-side, and forces conflicts:
+//
+//	field        live value and owners   manifest   after   finding
+//	image        v2, hotfix              v3         v3      Overwritten (findConflicts)
+//	replicas     3, Argo CD              -          1       ReplicasReset (findReplicaChange)
+//	variable A   a, Argo CD and hotfix   -          a       Stays (findLeftovers)
+//	variable B   b, hotfix               -          b       NotInManifest (findOthersFields)
+//
+// For a tool that does not force, the image's finding is Fails. A client-side apply has no conflicts, so there
+// findOverwritten finds the image.
+//
+// Findings name parts where they can. A part is the outermost field or list item that the manifest lacks: the variable
+// B as a whole, instead of its name and its value.
+
 var (
 	finalizersPath      = fieldpath.MakePathOrDie("metadata", "finalizers")
 	ownerReferencesPath = fieldpath.MakePathOrDie("metadata", "ownerReferences")
@@ -30,6 +45,7 @@ func (p *prediction) classify(after *unstructured.Unstructured) error {
 	p.findOverwritten(after, changes)
 	p.findLeftoverServiceAccount(after)
 	if !p.Method.ClientSide {
+		p.findLeftoverCorrections(after)
 		p.findLeftovers(after)
 	}
 	if p.Rejection != nil && len(p.Findings) == 0 {
@@ -80,12 +96,6 @@ func (p *prediction) othersWithin(part fieldpath.Path) managedfields.Entries {
 	return p.others().Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, part) })
 }
 
-// isOthersKey reports whether another manager has written a key of a Secret, as data or as stringData.
-func (p *prediction) isOthersKey(key fieldpath.PathElement) bool {
-	fields := p.others().AllFields()
-	return fields.Has(fieldpath.Path{dataField, key}) || fields.Has(fieldpath.Path{stringDataField, key})
-}
-
 // findConflicts records the conflicts that fail the apply, and those that a forced apply wins.
 func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 	for _, field := range ownership.GroupByField(p.conflicts) {
@@ -122,15 +132,19 @@ func (p *prediction) findConflicts(after *unstructured.Unstructured) {
 // findReplicaChange records a count that falls back to its default, and a scale to zero that the apply undoes.
 func (p *prediction) findReplicaChange(after *unstructured.Unstructured) {
 	owners := p.owners.Owners(ReplicasPath)
-	finding, count := p.finding(ReplicasReset, ReplicasPath, owners), ownership.ValueAt(after.Object, ReplicasPath)
+	finding := p.finding(ReplicasReset, ReplicasPath, owners)
+	count := ownership.ValueAt(after.Object, ReplicasPath)
 	if count == nil && isBuiltIn(after) {
 		count = int64(1) // without a dry run, the default is missing
 	}
 	switch {
 	case finding.Live == nil || equal(finding.Live, count):
+		// The object has no count, or keeps it.
 	case finding.Desired == nil:
 		finding.Desired = count
-		finding.NeedsOwner = !slices.ContainsFunc(owners, func(e managedfields.Entry) bool { return !p.Method.Wrote(e) && !p.Method.MigratesNow(e) })
+		finding.NeedsOwner = !slices.ContainsFunc(owners, func(e managedfields.Entry) bool {
+			return !p.Method.Wrote(e) && !p.Method.MigratesNow(e)
+		})
 		p.add(finding)
 	case p.isScaledToZero():
 		p.add(p.finding(Overwritten, ReplicasPath, managedfields.Entries{{Manager: managedfields.ScaledToZero}}))
@@ -144,44 +158,51 @@ func (p *prediction) isScaledToZero() bool {
 // findOverwritten records the values of other managers that the apply changes or deletes.
 func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *typed.Comparison) {
 	// A drift correction has only restored the values of the previous manifest, so replacing them loses nothing.
-	foreign := p.others().Filter(func(e managedfields.Entry) bool { return !p.Method.IsCorrection(e) })
-	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(foreign.AllFields())
-	for path := range foreign.AllFields().All() {
-		stored := storedPath(p.Live, path)
-		isChanged := changes.Modified.Has(stored) || changes.Removed.Has(stored)
-		if !stored.Equals(path) && isChanged {
-			p.add(p.finding(Overwritten, path, p.othersWithin(path)))
-		}
-	}
+	foreign := p.others().Filter(func(e managedfields.Entry) bool { return !p.Method.IsCorrection(e) }).AllFields()
+	p.findOverwrittenStringData(foreign, changes)
+
+	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(foreign)
 	for path := range lost.All() {
-		isRemoved := !changes.Modified.Has(path)
-		isRemovedDefault := isRemoved && isDefault(p.Live, path)
+		isRemovedDefault := !changes.Modified.Has(path) && isDefault(p.Live, path)
 		isOmittedCount := path.Equals(ReplicasPath) && ownership.ValueAt(p.normalizedManifest.Object, path) == nil
 		if path.Equals(tools.LastAppliedPath) || isRemovedDefault || isOmittedCount {
 			continue
 		}
-		if ownership.IsKey(path) {
-			path = path[:len(path)-1]
-		}
-		// Report a deleted part as a whole, unless the tool deletes it because it has left the manifest.
-		part := p.partOf(path)
-		isDropped := managedfields.Holds(p.owners.Filter(p.Method.Wrote).AllFields(), part)
-		if ownership.ValueAt(after.Object, part) == nil {
-			if !isDropped || p.others().AllFields().Has(part) {
-				path = part
-			}
-		}
-		finding := p.finding(Overwritten, path, p.othersWithin(path))
-		migratesAllOwners := !slices.ContainsFunc(finding.Owners, func(e managedfields.Entry) bool { return !p.Method.MigratesNow(e) })
-		leavesWithParent := isDropped && !finding.InManifest && !path.Equals(part)
-		finding.NeedsOwner = migratesAllOwners && !leavesWithParent
-		p.add(finding)
+		p.add(p.overwrittenFinding(after, withoutKey(path)))
 	}
 }
 
-// findLeftovers records the fields that the tool stops applying, but that stay. A list item that leaves the manifest
-// entirely is one leftover. A replica count is meant to stay, and is no leftover.
-func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
+// withoutKey returns the list item for the path of a key, such as a variable's name, and any other path unchanged.
+func withoutKey(path fieldpath.Path) fieldpath.Path {
+	if ownership.IsKey(path) {
+		return path[:len(path)-1]
+	}
+	return path
+}
+
+// overwrittenFinding returns the finding for a field whose value another manager loses.
+func (p *prediction) overwrittenFinding(after *unstructured.Unstructured, lost fieldpath.Path) Finding {
+	// Report a deleted part as a whole. But if the part is the tool's own, the others lose only their fields inside it.
+	part := p.partOf(lost)
+	toolWrotePart := managedfields.Holds(p.owners.Filter(p.Method.Wrote).AllFields(), part)
+	reported := lost
+	if ownership.ValueAt(after.Object, part) == nil {
+		isToolsOwn := toolWrotePart && !p.others().AllFields().Has(part)
+		if !isToolsOwn {
+			reported = part
+		}
+	}
+	finding := p.finding(Overwritten, reported, p.othersWithin(reported))
+
+	// A new owner saves a field from a migration, but not from the deletion of its parent.
+	migratesAllOwners := !slices.ContainsFunc(finding.Owners, func(e managedfields.Entry) bool { return !p.Method.MigratesNow(e) })
+	leavesWithParent := toolWrotePart && !finding.InManifest && !reported.Equals(part)
+	finding.NeedsOwner = migratesAllOwners && !leavesWithParent
+	return finding
+}
+
+// findLeftoverCorrections records the parts that have left the manifest, but that the tool's drift correction still owns.
+func (p *prediction) findLeftoverCorrections(after *unstructured.Unstructured) {
 	isChosen := func(_ managedfields.Entry, path fieldpath.Path) bool {
 		return !isDefault(p.Live, path) && !p.Method.Adds(path)
 	}
@@ -190,33 +211,55 @@ func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 			p.add(p.finding(Stays, part, p.othersWithin(part)))
 		}
 	}
+}
+
+// findLeftovers records the fields that the tool stops applying, but that stay. A list item that leaves the manifest
+// entirely, like the variable A, is one leftover.
+func (p *prediction) findLeftovers(after *unstructured.Unstructured) {
 	applied := p.owners.Filter(func(e managedfields.Entry) bool { return p.Method.Wrote(e) && !p.Method.IsCorrection(e) })
-	for path := range applied.AllFields().Leaves().All() {
-		for n := 1; n < len(path); n++ {
-			if path[n-1].Key != nil && !managedfields.Holds(p.intent.Fields(), path[:n]) {
-				path = path[:n]
-			}
-		}
-		// The API server copies stringData to data, where the key has no owner and is never removed.
-		stored := storedPath(p.Live, path)
-		isCopy := !stored.Equals(path)
-		path = stored
-		finding := p.finding(Stays, path, p.othersWithin(path).Filter(func(e managedfields.Entry) bool { return e.Subresource == "" }))
-		if finding.InManifest || ownership.ValueAt(after.Object, path) == nil || ownership.IsKey(path) || path.Equals(ReplicasPath) ||
-			path.Equals(tools.LastAppliedPath) || p.Method.Adds(path) {
+	for leaf := range applied.AllFields().Leaves().All() {
+		owned := p.widenToDroppedItem(leaf)
+		stored := storedPath(p.Live, owned)
+		finding := p.finding(Stays, stored, nil)
+		if finding.InManifest || ownership.ValueAt(after.Object, stored) == nil || p.isMeantToStay(stored) {
 			continue
 		}
-		if path[len(path)-1].Key == nil {
-			finding.Owners = finding.Owners.Filter(func(e managedfields.Entry) bool { return e.Fields.Leaves().Has(path) && !p.Method.MigratesNow(e) })
-		}
+
+		finding.Owners = p.ownersThatKeep(stored)
 		isLeftover := len(finding.Owners) > 0
-		if isCopy {
-			isLeftover = !p.isOthersKey(path[1])
+		if isStringData := !stored.Equals(owned); isStringData {
+			// The API server copies stringData to data, where the key has no owner and is never removed.
+			isLeftover = !p.isOthersKey(stored[1])
 		}
 		if isLeftover {
 			p.add(finding)
 		}
 	}
+}
+
+// widenToDroppedItem returns the outermost list item around a path that the manifest lacks, or else the path itself.
+func (p *prediction) widenToDroppedItem(path fieldpath.Path) fieldpath.Path {
+	for n := 1; n < len(path); n++ {
+		if path[n-1].Key != nil && !managedfields.Holds(p.intent.Fields(), path[:n]) {
+			return path[:n]
+		}
+	}
+	return path
+}
+
+// isMeantToStay reports whether a field belongs in the object even if the manifest lacks it.
+func (p *prediction) isMeantToStay(path fieldpath.Path) bool {
+	return ownership.IsKey(path) || path.Equals(ReplicasPath) || path.Equals(tools.LastAppliedPath) || p.Method.Adds(path)
+}
+
+// ownersThatKeep returns the other managers whose claims keep a field or a list item in the object. For a list item, any
+// claim inside it counts.
+func (p *prediction) ownersThatKeep(path fieldpath.Path) managedfields.Entries {
+	owners := p.othersWithin(path).Filter(func(e managedfields.Entry) bool { return e.Subresource == "" })
+	if isListItem := path[len(path)-1].Key != nil; isListItem {
+		return owners
+	}
+	return owners.Filter(func(e managedfields.Entry) bool { return e.Fields.Leaves().Has(path) && !p.Method.MigratesNow(e) })
 }
 
 // findOthersFields records the fields of other managers that the manifest does not have. It omits defaults and the
@@ -268,8 +311,11 @@ func (p *prediction) partsOutsideManifest(
 	for _, owner := range owners {
 		for path := range owner.Fields.Leaves().All() {
 			isInManifest := managedfields.Holds(p.intent.Fields(), path) || ownership.ValueAt(p.normalizedManifest.Object, path) != nil
-			if part := p.partOf(path); !isInManifest && ownership.ValueAt(object.Object, path) != nil && !ownership.IsKey(part) &&
-				!isCollection(part) && selects(owner, path) {
+			if isInManifest || ownership.ValueAt(object.Object, path) == nil {
+				continue
+			}
+			part := p.partOf(path)
+			if !ownership.IsKey(part) && !isCollection(part) && selects(owner, path) {
 				found.Insert(part)
 			}
 		}
