@@ -7,5 +7,6 @@
 //
 // A dry run of the apply gives the result where it can. The plugin never forces, and a dry run cannot migrate
 // managedFields, so in the other cases both use the same local merges (serverside.go, clientside.go). Request.Predict
-// then has the API server default and validate the result in a dry run of a plain patch (dryrun.go).
+// then has the API server default and validate the result in a dry run of a plain patch (dryrun.go). If the result is
+// invalid, further dry runs find the fields that cause it (blame.go).
 package toolapply

@@ -34,13 +34,14 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 			p.isStale, p.Rejection = true, p.rejected(rejection) // the owner is newer than the live object
 		}
 		rejection = nil
-	case rejection != nil && !apierrors.IsInvalid(rejection):
-		return nil, p.rejected(rejection)
-	case p.isReadOnly:
+	case errors.Is(rejection, errReadOnly):
 		p.conflicts, err = p.estimateConflicts()
 		if err != nil {
 			return nil, err
 		}
+		rejection = nil
+	case rejection != nil && !apierrors.IsInvalid(rejection):
+		return nil, p.rejected(rejection)
 	}
 	migrates := slices.ContainsFunc(p.owners, p.Method.MigratesNow)
 	migratesFirst := migrates && !p.Method.MigratesLate
