@@ -46,7 +46,7 @@ func (p *prediction) applyClientSide(ctx context.Context) (*unstructured.Unstruc
 	if hasLostItems && apierrors.IsInvalid(err) { // the merged items may be the cause
 		after = merged
 	} else if err != nil {
-		return nil, p.rejected(err)
+		return nil, p.describeRejection(err)
 	}
 	p.findLostRepetitions(after)
 	p.findLeftoverKeys(previous)

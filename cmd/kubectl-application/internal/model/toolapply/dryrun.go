@@ -50,8 +50,8 @@ func (p *prediction) admit(ctx context.Context, merged *unstructured.Unstructure
 	return admitted, err
 }
 
-// rejected describes the error of a dry run. For a Secret it omits the server's message, which may quote the data.
-func (p *prediction) rejected(err error) error {
+// describeRejection wraps the error of a dry run. For a Secret it omits the server's message, which may quote the data.
+func (p *prediction) describeRejection(err error) error {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return err

@@ -18,6 +18,17 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
+// The prediction starts with a dry run of the unforced apply. Only one of its outcomes yields an object:
+//
+//	outcome     example                               next step
+//	accepted    a new image                           use the response
+//	conflict    another manager has set the image     record the conflicts, and merge locally
+//	read-only   the user may not patch                compute the conflicts, and merge locally
+//	invalid     Recreate beside a live rollingUpdate  merge locally, and search for the fields to blame
+//	other       a webhook is unreachable              fail
+//
+// If the tool also migrates managedFields entries to its own, the result always comes from a local merge.
+
 // applyServerSide returns the object after a Server-Side Apply. If the apply fails, that is the object once the tool
 // has been given the fields in question.
 func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstructured, error) {
@@ -25,37 +36,46 @@ func (p *prediction) applyServerSide(ctx context.Context) (*unstructured.Unstruc
 	if err != nil {
 		return nil, err
 	}
-	after, rejection := p.dryRun(ctx, types.ApplyPatchType, body)
+	after, dryRunErr := p.dryRun(ctx, types.ApplyPatchType, body)
+	isAccepted := dryRunErr == nil
+	isInvalid := false
 	var status apierrors.APIStatus
 	switch {
-	case apierrors.HasStatusCause(rejection, metav1.CauseTypeFieldManagerConflict) && errors.As(rejection, &status):
+	case apierrors.HasStatusCause(dryRunErr, metav1.CauseTypeFieldManagerConflict) && errors.As(dryRunErr, &status):
 		p.conflicts = p.conflictsOf(status.Status().Details.Causes)
-		if len(p.conflicts) == 0 {
-			p.isStale, p.Rejection = true, p.rejected(rejection) // the owner is newer than the live object
+		if len(p.conflicts) == 0 { // the owner is newer than the live object
+			p.isStale = true
+			p.Rejection = p.describeRejection(dryRunErr)
 		}
-		rejection = nil
-	case errors.Is(rejection, errReadOnly):
+	case errors.Is(dryRunErr, errReadOnly):
 		p.conflicts, err = p.estimateConflicts()
 		if err != nil {
 			return nil, err
 		}
-		rejection = nil
-	case rejection != nil && !apierrors.IsInvalid(rejection):
-		return nil, p.rejected(rejection)
+	case apierrors.IsInvalid(dryRunErr):
+		isInvalid = true
+	case !isAccepted:
+		return nil, p.describeRejection(dryRunErr)
 	}
+
+	// Predict the tool's first apply, unless the whole migration precedes it.
 	migrates := slices.ContainsFunc(p.owners, p.Method.MigratesNow)
-	migratesFirst := migrates && !p.Method.MigratesLate
-	if after == nil && !migratesFirst {
+	migratesAllFirst := migrates && !p.Method.MigratesLate
+	if !isAccepted && !migratesAllFirst {
 		after, err = p.mergeAndAdmit(ctx, p.Method.MigratesFirst)
-		if rejection != nil && len(p.Findings) == 0 && !slices.ContainsFunc(p.owners, p.Method.MigratesFirst) {
-			return nil, p.rejected(rejection)
-		} else if err != nil {
+		// The rejection stands if no field is to blame, and the tool would apply to the same owners as the dry run.
+		if isInvalid && len(p.Findings) == 0 && !slices.ContainsFunc(p.owners, p.Method.MigratesFirst) {
+			return nil, p.describeRejection(dryRunErr)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}
 	if !migrates {
 		return after, nil
 	}
+
+	// Predict the apply after the migration.
 	p.estimate(p.Method.Name + " migrates managedFields entries to its own as part of the apply, which a dry run cannot show")
 	return p.mergeAndAdmit(ctx, p.Method.MigratesNow)
 }
@@ -74,10 +94,10 @@ func (p *prediction) mergeAndAdmit(ctx context.Context, migrates func(managedfie
 	case err == nil:
 		return after, nil
 	case apierrors.IsInvalid(err) && slices.ContainsFunc(p.conflicts, p.blocks):
-		p.Rejection = p.rejected(err)
+		p.Rejection = p.describeRejection(err)
 		return merged, nil
 	}
-	return nil, p.rejected(err)
+	return nil, p.describeRejection(err)
 }
 
 // mergeServerSide returns the object after an apply by a manager that has migrated the selected entries, and has taken
