@@ -43,7 +43,7 @@ func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 // HoldsKeptValues reports whether the manager application-kept protects a value once the plan has been sent.
 func (p *Plan) HoldsKeptValues() bool {
 	return slices.ContainsFunc(p.Changes, func(c *Change) bool {
-		if c.FollowsKeep && !c.Failed && c.move.to == operatorrecord.Kept {
+		if c.MovesKeptClaims && !c.Failed && c.move.to == operatorrecord.Kept {
 			return true
 		}
 		return c.Kept != nil && tools.GitOps(p.State.Application) != nil && slices.ContainsFunc(p.State.Children, hasKeptClaims)

@@ -81,9 +81,9 @@ func (p *Plan) IsEmpty() bool {
 	return !slices.ContainsFunc(p.Changes, func(c *Change) bool { return !c.IsEmpty() })
 }
 
-// OnlyFollowsKeep reports whether the spec has the live values already, so that only claims remain to be moved.
-func (p *Plan) OnlyFollowsKeep() bool {
-	return !slices.ContainsFunc(p.Changes, func(c *Change) bool { return !c.IsEmpty() && !c.FollowsKeep })
+// OnlyMovesKeptClaims reports whether the spec has the live values already, so that only claims remain to be moved.
+func (p *Plan) OnlyMovesKeptClaims() bool {
+	return !slices.ContainsFunc(p.Changes, func(c *Change) bool { return !c.IsEmpty() && !c.MovesKeptClaims })
 }
 
 // LeavesConflicts reports whether a field that should be kept cannot be copied into the spec.

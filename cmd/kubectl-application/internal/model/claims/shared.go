@@ -163,7 +163,7 @@ func afterKeep(s *state.State, selection *children.Selection, kept *Change, earl
 			return nil, err
 		}
 		if change != nil {
-			change.FollowsKeep = true
+			change.MovesKeptClaims = true
 			changes = append(changes, change)
 		}
 	}
