@@ -78,7 +78,7 @@ func selectedOf(fields *fieldpath.Set, child *children.Child, selection *childre
 			named = append(named, path)
 		}
 	}
-	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(named...)))
+	return fieldsWithin(fields, fieldpath.NewSet(named...))
 }
 
 // isSpared reports whether a manager keeps its shared fields unless --manager names it. An autoscaler would write the

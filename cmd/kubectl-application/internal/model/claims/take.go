@@ -14,6 +14,15 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
+// Taking a field ends other managers' claims on it. The value changes only with the operator's next apply. In this
+// example, helm owns four fields of a Deployment:
+//
+//	field        live         desired   take --all   with --manager helm (AllClaims)
+//	image        v2           v1        claim ends   claim ends (takeDesired)
+//	replicas     3            3         -            claim ends (takeDesired)
+//	dnsPolicy    the default  -         -            claim ends (takeRemaining)
+//	variable B   b            -         -            stays with helm, as a leftover
+
 // maxRounds limits how often Take plans again. Taking one field of a list item can reveal further conflicts in it.
 const maxRounds = 10
 
@@ -27,6 +36,8 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		return nil, err
 	}
 	t := &taker{child: child, rewrite: rewrite, manager: selection.Manager, dropped: fieldpath.NewSet()}
+
+	// Take the desired fields that the user has named or, with AllClaims, all that the manager owns.
 	for _, text := range selection.Fields[child.Object] {
 		path, err := parseField(child, text)
 		if err != nil {
@@ -38,6 +49,8 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		t.takeDesired(nil)
 		t.changes = slices.DeleteFunc(t.changes, func(c FieldChange) bool { return len(c.From) == 0 })
 	}
+
+	// Take the conflicts that remain, such as a valueFrom that excludes a desired value.
 	if err := t.takeConflicts(selection); err != nil {
 		return nil, err
 	}
@@ -45,10 +58,12 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		if err := t.takeRemaining(); err != nil {
 			return nil, err
 		}
+		// Conflicts depend on the owners, which have just changed, so plan the apply again.
 		if err := t.takeConflicts(selection); err != nil {
 			return nil, err
 		}
 	}
+
 	for _, text := range selection.Fields[child.Object] {
 		if err := t.checkTaken(text); err != nil {
 			return nil, err
@@ -69,7 +84,9 @@ type taker struct {
 	rewrite *ownership.Rewrite
 	// manager, if not empty, is the only manager that loses claims.
 	manager string
+	// changes describe the rewrite to the user.
 	changes []FieldChange
+	// dropped has the desired and the conflicting fields that have been taken so far.
 	dropped *fieldpath.Set
 	// leftovers and removable become the fields of Change that have these names.
 	leftovers, removable []fieldpath.Path
@@ -80,7 +97,7 @@ func (t *taker) takeConflicts(selection *children.Selection) error {
 	selected := *selection
 	selected.Fields = maps.Clone(selection.Fields)
 	for range maxRounds {
-		current, err := t.after()
+		current, err := t.rewrittenChild()
 		if err != nil {
 			return err
 		}
@@ -89,7 +106,7 @@ func (t *taker) takeConflicts(selection *children.Selection) error {
 			return err
 		}
 		for _, field := range conflicting {
-			t.take(field)
+			t.takeConflict(field)
 			if against := field.Conflicts[0].Against; against != "" && selected.Fields != nil {
 				// Other parts of the taken subtree may exclude the same desired field, so select that field too.
 				selected.Fields[t.child.Object] = append(slices.Clip(selected.Fields[t.child.Object]), against)
@@ -99,9 +116,9 @@ func (t *taker) takeConflicts(selection *children.Selection) error {
 	return nil
 }
 
-// after returns the child with the managedFields as rewritten so far. If no entry would remain, the operator receives
+// rewrittenChild returns the child with the managedFields as rewritten so far. If no entry would remain, the operator receives
 // the dropped claims, because the API server treats an object without entries as one whose owners are unknown.
-func (t *taker) after() (*children.Child, error) {
+func (t *taker) rewrittenChild() (*children.Child, error) {
 	entries, err := t.rewrite.Entries()
 	if err == nil && len(entries) == 0 {
 		t.rewrite.Add(t.dropped, operator, t.version(), now())
@@ -112,7 +129,7 @@ func (t *taker) after() (*children.Child, error) {
 
 func (t *taker) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
 
-// takeDesired takes the desired fields at or below a path, whether or not they conflict.
+// takeDesired takes the desired fields at or below a path, whether or not they conflict. The empty path selects all.
 func (t *taker) takeDesired(path fieldpath.Path) {
 	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
 		if !managedfields.IsWithin(leaf, path) {
@@ -132,60 +149,67 @@ func (t *taker) isSelected(m managedfields.Manager) bool {
 // takeRemaining takes the selected manager's other fields in the child's spec. A manager that writes by Update also
 // owns defaults and list keys, which would keep part of a container or probe alive after it has left the Application.
 func (t *taker) takeRemaining() error {
-	former := entriesOf(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
-	owned := former.AllFields()
-	owned = owned.Difference(owned.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("spec"))))
+	isSelected := func(e managedfields.Entry) bool { return t.isSelected(e.Manager) }
+	originalEntries := entriesOf(t.child).Filter(isSelected)
+	originalClaims := fieldsWithin(originalEntries.AllFields(), fieldpath.NewSet(fieldpath.MakePathOrDie("spec")))
 
-	// The manager keeps the values that it has added. Without an owner, they would vanish with the operator's last field beside them.
-	current, err := t.after()
+	// Of the four original claims in the example, dnsPolicy and the variable B remain at this point.
+	rewritten, err := t.rewrittenChild()
 	if err != nil {
 		return err
 	}
-	untaken := entriesOf(current).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) }).AllFields()
-	added := owned.Leaves().Intersection(untaken)
-	inUse := entriesOf(current).Filter(func(e managedfields.Entry) bool { return !t.isSelected(e.Manager) }).AllFields()
-	values, err := t.child.ValuesOutsideParts(added)
+	rewrittenEntries := entriesOf(rewritten)
+	remainingClaims := originalClaims.Leaves().Intersection(rewrittenEntries.Filter(isSelected).AllFields())
+
+	// The manager keeps the values that it has added, such as B. Without an owner, they would vanish with the operator's
+	// last field beside them.
+	values, err := t.child.ValuesOutsideParts(remainingClaims)
 	if err != nil {
 		return err
 	}
-	t.leftovers = append(t.child.PartsOf(added), values...)
-	t.removable = t.child.RemovableParts(added, inUse)
-	owned = owned.RecursiveDifference(fieldpath.NewSet(t.leftovers...))
-	t.rewrite.Drop(owned, t.isSelected)
+	t.leftovers = append(t.child.PartsOf(remainingClaims), values...)
+	claimsOfOthers := rewrittenEntries.Filter(func(e managedfields.Entry) bool { return !isSelected(e) }).AllFields()
+	t.removable = t.child.RemovableParts(remainingClaims, claimsOfOthers)
 
-	noted := fieldpath.NewSet(t.leftovers...)
+	endedClaims := originalClaims.RecursiveDifference(fieldpath.NewSet(t.leftovers...))
+	t.rewrite.Drop(endedClaims, t.isSelected)
+	t.reportOutsideSpec(endedClaims, originalEntries)
+	return nil
+}
+
+// reportOutsideSpec records the ended claims that no change or leftover mentions yet: dnsPolicy in the example.
+func (t *taker) reportOutsideSpec(endedClaims *fieldpath.Set, originalEntries managedfields.Entries) {
+	mentioned := fieldpath.NewSet(t.leftovers...)
 	for i := range t.changes {
-		noted.Insert(t.changes[i].Path)
+		mentioned.Insert(t.changes[i].Path)
 	}
-	note := func(path fieldpath.Path) {
-		if managedfields.Holds(noted, path) {
-			return
+
+	// A key stands for its list item. The items come last, so that one is reported only if no field inside it is.
+	var fields, items []fieldpath.Path
+	for path := range endedClaims.Leaves().All() {
+		if ownership.IsKey(path) {
+			items = append(items, path[:len(path)-1].Copy())
+		} else {
+			fields = append(fields, path.Copy())
 		}
-		noted.Insert(path)
+	}
+	for _, path := range slices.Concat(fields, items) {
+		if managedfields.Holds(mentioned, path) {
+			continue
+		}
+		mentioned.Insert(path)
 		var from []managedfields.Manager
-		for _, entry := range former {
+		for _, entry := range originalEntries {
 			if managedfields.Holds(entry.Fields, path) {
 				from = append(from, entry.Manager)
 			}
 		}
 		t.changes = append(t.changes, FieldChange{Path: path, From: slices.Compact(from), Live: t.child.LiveAt(path), OutsideSpec: true})
 	}
-	var items []fieldpath.Path
-	owned.Leaves().Iterate(func(path fieldpath.Path) {
-		if ownership.IsKey(path) {
-			items = append(items, path[:len(path)-1].Copy())
-			return
-		}
-		note(path.Copy())
-	})
-	for _, item := range items { // list items of which the manager owned only the keys
-		note(item)
-	}
-	return nil
 }
 
-// take takes a conflicting field from its selected owners.
-func (t *taker) take(field ownership.FieldConflict) {
+// takeConflict takes a conflicting field from its selected owners.
+func (t *taker) takeConflict(field ownership.FieldConflict) {
 	first := field.Conflicts[0]
 	from := func(m managedfields.Manager) bool {
 		return slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Owner() == m })
@@ -195,7 +219,7 @@ func (t *taker) take(field ownership.FieldConflict) {
 	case first.Owner() == managedfields.ScaledToZero:
 		// Scaling to zero leaves no claim to take. The operator applies its count again once it owns the field.
 		t.rewrite.Add(fieldpath.NewSet(first.Path), operator, t.version(), now())
-		t.note(first.Path, []managedfields.Manager{managedfields.ScaledToZero})
+		t.report(first.Path, []managedfields.Manager{managedfields.ScaledToZero})
 	case t.child.IsOfOtherVersion(first.Path):
 		// The operator applies this field under another path, so the other claim only has to end.
 	case first.Against == "" && !t.child.IsDesired(first.Path):
@@ -212,25 +236,27 @@ func (t *taker) claimForRemoval(path fieldpath.Path, from func(managedfields.Man
 		if path[n-1].Key == nil {
 			continue
 		}
-		if slices.ContainsFunc(managedfields.LeavesWithin(owned, path[:n]), func(leaf fieldpath.Path) bool {
+		keepsOtherField := slices.ContainsFunc(managedfields.LeavesWithin(owned, path[:n]), func(leaf fieldpath.Path) bool {
 			return !ownership.IsKey(leaf) && !managedfields.IsWithin(leaf, part) && !t.dropped.Has(leaf)
-		}) {
+		})
+		if keepsOtherField {
 			break
 		}
 		part = path[:n]
 	}
-	given := owned.Difference(owned.RecursiveDifference(fieldpath.NewSet(part)))
+	given := fieldsWithin(owned, fieldpath.NewSet(part))
 	t.rewrite.Drop(given, from)
 	t.rewrite.Add(given, operator, t.version(), now())
 }
 
+// drop ends the managers' claims on a field, and reports that.
 func (t *taker) drop(path fieldpath.Path, from func(managedfields.Manager) bool) {
 	t.dropped.Insert(path)
-	t.note(path, children.DropClaims(t.rewrite, fieldpath.NewSet(path), from))
+	t.report(path, children.DropClaims(t.rewrite, fieldpath.NewSet(path), from))
 }
 
-// note records that managers lose a field. If the field is recorded already, the managers recorded first are kept.
-func (t *taker) note(path fieldpath.Path, from []managedfields.Manager) {
+// report records that managers lose a field. If the field is recorded already, the managers recorded first are kept.
+func (t *taker) report(path fieldpath.Path, from []managedfields.Manager) {
 	at := slices.IndexFunc(t.changes, func(c FieldChange) bool { return c.Path.Equals(path) })
 	if at < 0 {
 		at = len(t.changes)
@@ -276,10 +302,14 @@ func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 			return nil, err
 		}
 		conflicting, err := selection.Conflicts(child)
-		switch {
-		case err != nil:
+		if err != nil {
 			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
-		case !selection.Includes(object), len(conflicting) == 0 && selection.Fields == nil && !isFormer(child, selection):
+		}
+		if !selection.Includes(object) {
+			continue
+		}
+		hasFieldsToTake := len(conflicting) > 0 || selection.Fields != nil || losesAllClaims(child, selection)
+		if !hasFieldsToTake {
 			continue
 		}
 		change, err := Take(child, selection)
@@ -295,9 +325,9 @@ func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 	return changes, err
 }
 
-// isFormer reports whether selection.AllClaims is set, and the selected manager has claims on a child that the operator
+// losesAllClaims reports whether selection.AllClaims is set, and the selected manager has claims on a child that the operator
 // manages.
-func isFormer(child *children.Child, selection *children.Selection) bool {
+func losesAllClaims(child *children.Child, selection *children.Selection) bool {
 	return selection.AllClaims && child.Intent != nil && child.Live != nil && child.SkipReason() == "" &&
 		slices.ContainsFunc(entriesOf(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
 }
