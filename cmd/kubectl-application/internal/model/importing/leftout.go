@@ -49,17 +49,17 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 			add("its import failed", p.deployment)
 		}
 		add(reason, p.service, p.excluded)
-		for _, service := range p.others {
+		for _, service := range p.otherServices {
 			add("it selects the pods of "+p.Reference()+", but an Application has one Service, which serves only its own pods", service)
 		}
-		for _, object := range p.optional {
+		for _, object := range p.optionalCandidates {
 			if p.has(object) {
 				add(cmp.Or(p.obstacles[object], reason), object)
 			}
 		}
 	}
 	if all && len(read) > 0 { // all sources share the lists of their namespace
-		add("it does not belong to any Deployment", slices.Concat(read[0].services, read[0].optional)...)
+		add("it does not belong to any Deployment", slices.Concat(read[0].services, read[0].optionalCandidates)...)
 	}
 	slices.SortStableFunc(list, func(a, b LeftOut) int { return cmp.Compare(a.Reference, b.Reference) })
 	return list

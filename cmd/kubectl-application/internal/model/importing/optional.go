@@ -60,8 +60,8 @@ func (s *Source) has(object *unstructured.Unstructured) bool {
 
 // addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
 func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) error {
-	s.joined, s.obstacles = nil, map[*unstructured.Unstructured]string{}
-	for _, object := range s.optional {
+	s.optionalChildren, s.obstacles = nil, map[*unstructured.Unstructured]string{}
+	for _, object := range s.optionalCandidates {
 		app := result.App.DeepCopy()
 		belongs, obstacle := s.tryImport(app, object)
 		if !belongs {
@@ -80,7 +80,7 @@ func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) erro
 			obstacle = conversion.OlderCRD(unsupported)
 		}
 		if obstacle == "" {
-			result.App, s.joined = app, append(s.joined, object)
+			result.App, s.optionalChildren = app, append(s.optionalChildren, object)
 			continue
 		}
 		s.obstacles[object] = obstacle
