@@ -92,11 +92,11 @@ func (p *Plan) Summary() string {
 		return "failed: " + p.Err.Error()
 	case p.Refusal != nil:
 		return p.Refusal.Error()
-	case p.Complete && p.IsBlocked():
+	case p.Stage == Complete && p.IsBlocked():
 		return "already adopted, but blocked by a conflict"
-	case p.Complete:
+	case p.Stage == Complete:
 		return "already adopted"
-	case p.ProtectOnly:
+	case p.Stage == NeedsProtection:
 		return "adopted, but not protected from deletion by its deployment tool"
 	case p.Client == nil:
 		return "converted"
