@@ -41,7 +41,7 @@ func LongPath(path fieldpath.Path) fieldpath.Path { return slices.Concat(partial
 // follows for a CustomResourceDefinition that lacks the short field.
 func (c *conflict) addToSpec() (edits []*Edit) {
 	field, hasShortForm := shortFieldOf(c.child.App, c.path)
-	if !hasShortForm || c.against != nil || c.child.Object != appobject.Deployment {
+	if !hasShortForm || c.excludedPath != nil || c.child.Object != appobject.Deployment {
 		return nil
 	}
 	source, exists := c.child.Source(c.path)

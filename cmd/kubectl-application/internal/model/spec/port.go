@@ -80,13 +80,13 @@ func (c *conflict) rekeyItem(source desired.Source, item fieldpath.PathElement) 
 	if source.Copied {
 		return c.rekey(source.Path, item)
 	}
-	port := c.portAt(c.against)
+	port := c.portAt(c.excludedPath)
 	if port == nil {
 		return nil
 	}
-	steps, inPartial := c.renumber(port, item), LongPath(c.against)
+	steps, inPartial := c.renumber(port, item), LongPath(c.excludedPath)
 	if c.child.Object == appobject.Service {
-		inPartial = slices.Concat(partialServicePath, c.against)
+		inPartial = slices.Concat(partialServicePath, c.excludedPath)
 	}
 	if len(steps) == 0 {
 		return nil
@@ -178,7 +178,7 @@ func (c *conflict) isInPartialService(path fieldpath.Path) bool {
 func (c *conflict) portEdit() *Edit {
 	last := len(c.path) - 1
 	port := c.portAt(c.path[:last])
-	if port == nil || port.ServicePort == nil || c.against != nil || c.path[last].FieldName == nil {
+	if port == nil || port.ServicePort == nil || c.excludedPath != nil || c.path[last].FieldName == nil {
 		return nil
 	}
 	source, _ := c.child.Source(c.path)
