@@ -21,6 +21,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
+// Each round omits the fields that may still be defaults. For a Service with the type NodePort, and the port 80 with the
+// protocol TCP:
+//
+//	round   omitted                response                   conclusion
+//	1       port, protocol, type   invalid: port is missing   port is required, so restore it
+//	2       protocol, type         TCP, ClusterIP             type differs, so restore it
+//	3       protocol               TCP                        protocol is a default
+
 // Create creates an object in a dry run, and returns the object that the API server would store.
 type Create func(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error)
 
@@ -46,7 +54,7 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 		case slices.ContainsFunc(f, fieldpath.FieldNameElement("selector").Equals), isAllocated && isNone(ownership.ValueAt(object.Object, f)):
 			// Send this field in every request, because the defaults of other fields depend on it.
 		case isAllocated:
-			s.kept = append(s.kept, f)
+			s.neverSent = append(s.neverSent, f)
 		case !chosen.Has(f):
 			all = append(all, f)
 		}
@@ -74,8 +82,10 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 type search struct {
 	object *unstructured.Unstructured
 	create Create
-	// defaults are the fields found to be defaults so far. kept are the allocated fields, which no dry run includes.
-	defaults, kept []fieldpath.Path
+	// defaults are the fields found to be defaults so far.
+	defaults []fieldpath.Path
+	// neverSent are the allocated fields, which stay in the result.
+	neverSent []fieldpath.Path
 	// conditional are fields that may be defaults once other fields are set.
 	conditional []fieldpath.Path
 	// requests counts the dry runs.
@@ -84,8 +94,8 @@ type search struct {
 	isAccepted bool
 }
 
-// findDefaults determines which of the fields are defaults, and adds them to s.defaults.
-func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) error {
+// findDefaults sends dry runs without the omitted fields, and adds those that are defaults to s.defaults.
+func (s *search) findDefaults(ctx context.Context, omitted []fieldpath.Path) error {
 	request := &unstructured.Unstructured{Object: map[string]any{}}
 	request.SetGroupVersionKind(s.object.GroupVersionKind())
 	request.SetNamespace(s.object.GetNamespace())
@@ -93,26 +103,32 @@ func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) erro
 	request.SetLabels(s.object.GetLabels())
 	request.SetAnnotations(s.object.GetAnnotations())
 	for range maxRounds {
-		request.Object["spec"] = without(s.object.Object, slices.Concat(s.defaults, fields, s.kept))["spec"]
+		request.Object["spec"] = without(s.object.Object, slices.Concat(s.defaults, omitted, s.neverSent))["spec"]
 		response, err := s.create(ctx, request.DeepCopy())
 		s.requests++
-		missed := rejectedFields(fields, err)
-		switch {
-		case err == nil:
-			missed = filter(fields, func(f fieldpath.Path) bool {
+
+		var toRestore []fieldpath.Path
+		if err == nil {
+			differing := filter(omitted, func(f fieldpath.Path) bool {
 				return !reflect.DeepEqual(ownership.ValueAt(s.object.Object, f), ownership.ValueAt(response.Object, f))
 			})
-			s.conditional = append(s.conditional, filter(missed, func(f fieldpath.Path) bool { return mayBeConditional(f, response) })...)
-			if len(missed) == 0 {
-				s.defaults = append(s.defaults, fields...)
+			if len(differing) == 0 {
+				s.defaults = append(s.defaults, omitted...)
 				return nil
 			}
-		case len(missed) == 0:
-			return s.bisect(ctx, fields, err)
-		case len(missed) > 1:
-			s.conditional = append(s.conditional, missed...)
+			s.conditional = append(s.conditional, filter(differing, func(f fieldpath.Path) bool { return mayBeConditional(f, response) })...)
+			toRestore = differing
+		} else {
+			rejected := rejectedFields(omitted, err)
+			if len(rejected) == 0 {
+				return s.bisect(ctx, omitted, err)
+			}
+			if len(rejected) > 1 { // only some of them may be required
+				s.conditional = append(s.conditional, rejected...)
+			}
+			toRestore = rejected
 		}
-		fields = filter(fields, func(f fieldpath.Path) bool { return !slices.ContainsFunc(missed, f.Equals) })
+		omitted = filter(omitted, func(f fieldpath.Path) bool { return !slices.ContainsFunc(toRestore, f.Equals) })
 	}
 	return errors.New("the dry runs reached their limit before all required fields were found")
 }
@@ -134,7 +150,7 @@ func (s *search) bisect(ctx context.Context, fields []fieldpath.Path, denial err
 		return denial
 	}
 	if !s.isAccepted {
-		if err := s.findDefaults(ctx, nil); err != nil {
+		if err := s.checkAdmission(ctx); err != nil {
 			return err
 		}
 		s.isAccepted = true
@@ -148,6 +164,9 @@ func (s *search) bisect(ctx context.Context, fields []fieldpath.Path, denial err
 	}
 	return s.findDefaults(ctx, fields[middle:])
 }
+
+// checkAdmission returns an error if the object is rejected even though no undecided field is omitted.
+func (s *search) checkAdmission(ctx context.Context) error { return s.findDefaults(ctx, nil) }
 
 func filter(fields []fieldpath.Path, keep func(fieldpath.Path) bool) []fieldpath.Path {
 	return slices.DeleteFunc(slices.Clone(fields), func(f fieldpath.Path) bool { return !keep(f) })
