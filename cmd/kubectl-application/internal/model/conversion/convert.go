@@ -140,7 +140,7 @@ func (c *converter) convert() (*v1alpha1.Application, error) {
 			app := base.DeepCopy()
 			port(app)
 			// The last failure is the one to report: that form has the fewest short fields.
-			failure = c.finish(app)
+			failure = c.buildAndValidate(app)
 			if failure == nil {
 				return app, nil
 			}
@@ -149,12 +149,12 @@ func (c *converter) convert() (*v1alpha1.Application, error) {
 	return nil, fmt.Errorf("%w Deployment %s: %w", errNoApplication, c.deployment.GetName(), failure)
 }
 
-// finish turns one choice of short fields into an Application that the cluster accepts.
-func (c *converter) finish(app *v1alpha1.Application) error {
+// buildAndValidate turns one choice of short fields into an Application that the cluster accepts.
+func (c *converter) buildAndValidate(app *v1alpha1.Application) error {
 	if err := c.dropUnsupported(app); err != nil {
 		return err
 	}
-	if err := c.complete(app); err != nil {
+	if err := c.fillPartials(app); err != nil {
 		return err
 	}
 	if err := errors.Join(addProtocols(app.Spec.Deployment), addProtocols(app.Spec.Service)); err != nil {
@@ -163,8 +163,8 @@ func (c *converter) finish(app *v1alpha1.Application) error {
 	return c.validate(app)
 }
 
-// complete puts the fields that the short fields do not cover into the partial objects, and checks the result.
-func (c *converter) complete(app *v1alpha1.Application) error {
+// fillPartials puts the fields that the short fields do not cover into the partial objects, and checks the result.
+func (c *converter) fillPartials(app *v1alpha1.Application) error {
 	deployment, err := desired.Deployment(app)
 	if err != nil {
 		return err

@@ -140,7 +140,7 @@ func (c *converter) move(app *v1alpha1.Application, fields ...desired.ShortField
 // rebuild replaces the partial objects after a change of the short fields, and checks the result.
 func (c *converter) rebuild(app *v1alpha1.Application) error {
 	app.Spec.Deployment, app.Spec.Service = nil, nil
-	if err := c.complete(app); err != nil {
+	if err := c.fillPartials(app); err != nil {
 		return err
 	}
 	if err := errors.Join(addProtocols(app.Spec.Deployment), addProtocols(app.Spec.Service)); err != nil {
