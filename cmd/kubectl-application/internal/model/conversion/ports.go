@@ -13,18 +13,28 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/portref"
 )
 
+// One entry of the short fields generates a container port and, if the two are linked, a port of the Service:
+//
+//	position   container port   port of the Service         short fields
+//	0          http=8080        http: 80 -> http            port: 8080, portName: http, servicePort: 80
+//	1          metrics=9090     metrics: 9090 -> metrics    additionalPorts: [{name: metrics, port: 9090, servicePort: 9090}]
+//
+// Generated ports have the container's order. So if the Service lists metrics first, only that port is linked, and its
+// port http is written whole in spec.service. But if http targets the number 8080, that would repeat the number. Then
+// both ports stay linked, and spec.service restates their order.
+
 // portLayout distributes the ports over the short fields and the partial objects, so that the number of a container port is
 // written once wherever that is possible without changing a value or an order.
 type portLayout struct {
 	// container lists the ports of the main container that go into the short fields, and service all ports of the Service.
 	container []corev1.ContainerPort
 	service   []corev1.ServicePort
-	// links maps a position in container to the position in service of the port that is generated from the same entry.
-	links map[int]int
+	// servicePortOf links a position in container to the position in service of the port that is generated from the same entry.
+	servicePortOf map[int]int
 	// byNumber is the value of spec.targetPortsByNumber.
 	byNumber bool
-	// restated is set if spec.service has to mention generated ports, to keep their order or their targets.
-	restated bool
+	// restatesPorts is set if spec.service has to mention generated ports, to keep their order or their targets.
+	restatesPorts bool
 }
 
 // withAllPorts returns a copy of the Application with the ports in spec.port and spec.additionalPorts.
@@ -50,29 +60,31 @@ func newPortLayout(container []corev1.ContainerPort, service []corev1.ServicePor
 	if n := slices.IndexFunc(container, func(p corev1.ContainerPort) bool { return p.HostPort != 0 || p.HostIP != "" }); n >= 0 {
 		container = container[:n]
 	}
-	l := &portLayout{container: container, service: service, links: map[int]int{}}
+	l := &portLayout{container: container, service: service, servicePortOf: map[int]int{}}
+
 	// A container port has one link. A target by name follows a new number anyway, so a target by number has priority.
 	for _, kind := range []intstr.Type{intstr.Int, intstr.String} {
 		for s := range service {
 			n := l.targetOf(s)
-			if _, isTaken := l.links[n]; n >= 0 && !isTaken && service[s].TargetPort.Type == kind {
-				l.links[n] = s
+			if _, isTaken := l.servicePortOf[n]; n >= 0 && !isTaken && service[s].TargetPort.Type == kind {
+				l.servicePortOf[n] = s
 				if kind == intstr.Int && container[n].Name != "" {
 					l.byNumber = true
 				}
 			}
 		}
 	}
+
 	// The ports after the generated ones are written whole in spec.service, unless that would repeat a container port's number.
-	generated := l.generatedPrefix()
-	for _, s := range l.links {
-		if s >= generated && service[s].TargetPort.Type == intstr.Int {
-			l.restated = true
+	prefixLength := l.generatedPrefix()
+	for _, s := range l.servicePortOf {
+		if s >= prefixLength && service[s].TargetPort.Type == intstr.Int {
+			l.restatesPorts = true
 		}
 	}
-	for n, s := range l.links {
-		if s >= generated && !l.restated {
-			delete(l.links, n)
+	for n, s := range l.servicePortOf {
+		if s >= prefixLength && !l.restatesPorts {
+			delete(l.servicePortOf, n)
 		}
 	}
 	return l
@@ -88,7 +100,7 @@ func (l *portLayout) generatedPrefix() int {
 	previous := -1
 	for s := range l.service {
 		n := l.targetOf(s)
-		linked, exists := l.links[n]
+		linked, exists := l.servicePortOf[n]
 		losesTargetName := l.byNumber && l.service[s].TargetPort.Type == intstr.String
 		if !exists || linked != s || n < previous || losesTargetName {
 			return s
@@ -114,7 +126,7 @@ func (l *portLayout) write(spec *v1alpha1.ApplicationSpec) {
 			spec.PortName = &port.Name
 		}
 		// An entry of spec.service is identified by the Service's port, which therefore must not follow spec.port.
-		if l.restated || !ptr.Equal(port.ServicePort, spec.Port) {
+		if l.restatesPorts || !ptr.Equal(port.ServicePort, spec.Port) {
 			spec.ServicePort = port.ServicePort
 		}
 	}
@@ -122,7 +134,7 @@ func (l *portLayout) write(spec *v1alpha1.ApplicationSpec) {
 
 func (l *portLayout) entry(n int) v1alpha1.Port {
 	port := v1alpha1.Port{Name: l.container[n].Name, Port: l.container[n].ContainerPort, Protocol: l.container[n].Protocol}
-	if s, isLinked := l.links[n]; isLinked {
+	if s, isLinked := l.servicePortOf[n]; isLinked {
 		exposed := &l.service[s]
 		port.ServicePort, port.AppProtocol, port.NodePort = &exposed.Port, ptr.Deref(exposed.AppProtocol, ""), exposed.NodePort
 		if exposed.Name != port.Name {
