@@ -22,6 +22,15 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
+// The plugin predicts each child alone, and then replays the operator's order of writes. Suppose that a spec changes the
+// image, and gives the Service an invalid node port:
+//
+//  1. Alone, the Deployment would be changed, and the Service's dry run fails.
+//  2. The replay starts without that failure, as the operator does. The Deployment's check asks for the Service's dry run.
+//  3. That reveals the failure, so the Deployment is checked again. Now it is left alone until the spec is valid.
+//
+// A Deployment that does not exist yet is still created, because the check of a creation asks for no dry run.
+
 // Children predicts one reconcile. It returns the outcome of each desired or existing child, after the check across
 // children. Application is the unstructured form of app. Stored is the Application in the cluster if app comes from a
 // file, and otherwise nil.
@@ -68,33 +77,40 @@ type candidate struct {
 
 // holdBack checks the children in the operator's order, and changes the outcome of those that have to wait for another
 // child. The result of a dry run is used only from the point at which the operator would know it.
-func holdBack(app *v1alpha1.Application, all []candidate) error {
-	states := make([]together.Child, len(all))
-	for i := range all {
-		states[i] = all[i].initialState()
+func holdBack(app *v1alpha1.Application, predicted []candidate) error {
+	// known[i] is what the operator knows about the child of predicted[i] at this point of its reconcile.
+	known := make([]together.Child, len(predicted))
+	for i := range predicted {
+		known[i] = predicted[i].initialState()
 	}
-	fail := func(i int) { states[i].Stuck, states[i].Invalid = true, all[i].outcome.isInvalid(all[i].err) }
-	for i, one := range all {
-		if one.outcome == nil {
+	revealFailure := func(i int) {
+		known[i].Stuck = true
+		known[i].Invalid = predicted[i].outcome.isInvalid(predicted[i].err)
+	}
+	for i, current := range predicted {
+		if current.outcome == nil {
 			continue
 		}
-		wait, toDryRun, err := together.Check(app, one.row.ID, states)
-		for n, later := range all {
+
+		// Each failed dry run can change both the verdict and the dry runs that are still needed.
+		wait, toDryRun, err := together.Check(app, current.row.ID, known)
+		for n, later := range predicted {
 			if later.err != nil && slices.Contains(toDryRun, later.row.ID) {
-				fail(n)
-				wait, toDryRun, err = together.Check(app, one.row.ID, states)
+				revealFailure(n)
+				wait, toDryRun, err = together.Check(app, current.row.ID, known)
 			}
 		}
-		switch o := one.outcome; {
+
+		switch o := current.outcome; {
 		case err != nil:
 			return err
 		case wait != "":
-			states[i].Stuck = true
+			known[i].Stuck = true
 			o.Effect, o.Reason, o.After, o.Released = LeftAlone, "it "+wait, o.Before, nil
-		case one.err != nil:
-			fail(i)
-		case !states[i].Stuck:
-			states[i].Live, states[i].Steps = children.AsObject(o.After), nil
+		case current.err != nil:
+			revealFailure(i)
+		case !known[i].Stuck: // the write succeeds, so later checks see its result
+			known[i].Live, known[i].Steps = children.AsObject(o.After), nil
 		}
 	}
 	return nil
