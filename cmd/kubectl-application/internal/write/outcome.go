@@ -17,14 +17,14 @@ import (
 // ErrUnanswered means that a patch has timed out, lost its connection, or met an error of the server.
 var ErrUnanswered = errors.New("the patch got no clear answer, and may have been stored")
 
-// giveBackTimeout limits both the start of new requests and each request, so that a dead server costs at most twice that time.
-const giveBackTimeout = 5 * time.Second
+// restoreOwnersTimeout limits both the start of new requests and each request, so that a dead server costs at most twice that time.
+const restoreOwnersTimeout = 5 * time.Second
 
 // findOutcome handles the error of a patch. It returns the object if the patch proves to be stored, and otherwise an error.
 func (w *Writer) findOutcome(ctx context.Context, p *patch, sendErr error) (*unstructured.Unstructured, error) {
 	if isUnanswered(sendErr) {
 		if p.edited != nil {
-			w.giveBackInTime(ctx, p)
+			w.restoreOwnersInTime(ctx, p)
 		}
 		return nil, fmt.Errorf("%w: %w", ErrUnanswered, sendErr)
 	}
@@ -40,11 +40,11 @@ func (w *Writer) findOutcome(ctx context.Context, p *patch, sendErr error) (*uns
 	return live, nil
 }
 
-// giveBackInTime gives back the claims of a patch that may have been stored, without waiting long for the server.
-func (w *Writer) giveBackInTime(ctx context.Context, p *patch) {
-	ctx, cancel := context.WithTimeout(ctx, giveBackTimeout)
+// restoreOwnersInTime gives back the claims of a patch that may have been stored, without waiting long for the server.
+func (w *Writer) restoreOwnersInTime(ctx context.Context, p *patch) {
+	ctx, cancel := context.WithTimeout(ctx, restoreOwnersTimeout)
 	defer cancel()
-	New(w.factory, w.client.WithTimeout(giveBackTimeout), w.options).giveBack(ctx, p.live, p.recipients)
+	New(w.factory, w.client.WithTimeout(restoreOwnersTimeout), w.options).restoreOwners(ctx, p.live, p.recipients)
 }
 
 // isUnanswered reports whether a failed request may have been stored. Of the server's errors, only a failed admission

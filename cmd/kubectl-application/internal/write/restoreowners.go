@@ -13,17 +13,17 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// author identifies the managedFields entry that the plugin's patch of a spec creates.
-var author = managedfields.Manager{Name: kube.PluginManager, Operation: metav1.ManagedFieldsOperationUpdate}
+// pluginManager identifies the managedFields entry that the plugin's patch of a spec creates.
+var pluginManager = managedfields.Manager{Name: kube.PluginManager, Operation: metav1.ManagedFieldsOperationUpdate}
 
 // recipients returns the entries that should own a field that the plugin has added. It chooses among the entries from
 // before the patch.
 type recipients func(former managedfields.Entries, path fieldpath.Path) managedfields.Entries
 
-// giveBack moves the plugin's claims on an Application back to the managers that owned the fields before the patch. New
+// restoreOwners moves the plugin's claims on an Application back to the managers that owned the fields before the patch. New
 // fields go to the managers that recipientsOf chooses. Otherwise every later apply of another value would conflict with
 // the plugin.
-func (w *Writer) giveBack(ctx context.Context, before *unstructured.Unstructured, recipientsOf recipients) {
+func (w *Writer) restoreOwners(ctx context.Context, before *unstructured.Unstructured, recipientsOf recipients) {
 	if w.options.IsDryRun() {
 		return
 	}
@@ -31,22 +31,22 @@ func (w *Writer) giveBack(ctx context.Context, before *unstructured.Unstructured
 		recipientsOf = nearestAppliers
 	}
 	err := w.rewrite(ctx, before, func(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
-		return planGiveBack(before, live, recipientsOf)
+		return planRestoreOwners(before, live, recipientsOf)
 	})
 	if err != nil {
 		w.warn("fields of the spec may still belong to %q, so the next server-side apply may conflict: %v", kube.PluginManager, err)
 	}
 }
 
-// planGiveBack plans the rewrite for giveBack. It returns nil if the plugin owns no field, as after a patch that only
+// planRestoreOwners plans the rewrite for restoreOwners. It returns nil if the plugin owns no field, as after a patch that only
 // removes fields.
-func planGiveBack(before, live *unstructured.Unstructured, recipientsOf recipients) (*ownership.Rewrite, error) {
+func planRestoreOwners(before, live *unstructured.Unstructured, recipientsOf recipients) (*ownership.Rewrite, error) {
 	former, formerErr := managedfields.Parse(before.GetManagedFields())
 	managed, err := managedfields.Parse(live.GetManagedFields())
 	if err := errors.Join(formerErr, err); err != nil {
 		return nil, err
 	}
-	ours := managed.Fields(author)
+	ours := managed.Fields(pluginManager)
 	if ours.Empty() {
 		return nil, nil
 	}
@@ -55,13 +55,13 @@ func planGiveBack(before, live *unstructured.Unstructured, recipientsOf recipien
 		return nil, err
 	}
 	now := metav1.Now().Rfc3339Copy()
-	rewrite.Drop(ours, func(m managedfields.Manager) bool { return m == author })
+	rewrite.Drop(ours, func(m managedfields.Manager) bool { return m == pluginManager })
 	for _, entry := range former {
-		if theirs := entry.Fields.Intersection(ours); entry.Manager != author && !theirs.Empty() {
+		if theirs := entry.Fields.Intersection(ours); entry.Manager != pluginManager && !theirs.Empty() {
 			rewrite.Add(theirs, entry.Manager, entry.APIVersion, now)
 		}
 	}
-	ours.Difference(former.OtherFields(author)).Iterate(func(path fieldpath.Path) {
+	ours.Difference(former.OtherFields(pluginManager)).Iterate(func(path fieldpath.Path) {
 		for _, entry := range recipientsOf(former, path) {
 			rewrite.Add(fieldpath.NewSet(path), entry.Manager, entry.APIVersion, now)
 		}

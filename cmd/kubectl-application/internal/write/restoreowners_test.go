@@ -39,7 +39,7 @@ func TestApplierCanOverwriteFieldsThatWereGivenBackToIt(t *testing.T) {
 			must(server.Update(kube.PluginManager, editLikeKeep))
 			live, err := server.Live()
 			must(err)
-			rewrite, err := planGiveBack(before, live, nearestAppliers)
+			rewrite, err := planRestoreOwners(before, live, nearestAppliers)
 			must(err)
 			entries, err := rewrite.Entries()
 			must(err)
