@@ -1,6 +1,3 @@
-// Package write is the only part of the plugin that changes a cluster. After a command has printed its preview, Writer.Run asks for
-// confirmation, obeys --dry-run and sends the jobs. Each patch of managedFields or of a spec goes through Writer.send, which holds an
-// optimistic lock, plans again after a lost race, verifies the response and records an Event. No request is ever forced.
 package write
 
 import (
