@@ -12,7 +12,7 @@ import (
 // Exclusion is a part of the live object that is incompatible with the intent, and that an apply would not remove because the manager is
 // not its sole owner.
 //
-// These examples show each origin of an exclusion. Another manager owns the fields in the last column.
+// These examples show the main origins of an exclusion. Another manager owns the fields in the last column.
 //
 //	origin                              desired           obstacle          conflicts
 //	rule: the type becomes Recreate     strategy.type     rollingUpdate     rollingUpdate.maxSurge

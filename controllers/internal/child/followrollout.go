@@ -19,7 +19,7 @@ import (
 )
 
 // A Service is held back if its apply conflicts, has to wait or is rejected. The Deployment may roll out regardless, and the
-// Service would lose its endpoints with the last old pod. So the operator still moves its targets, and changes nothing else.
+// Service would lose its endpoints with the last old pod. So the operator still moves its targets and its selector, and changes nothing else.
 //
 // For example, a spec moves the container port and the targetPort from 8080 to 9090. During that rollout, the next spec sets
 // the type LoadBalancer, which a quota rejects. followRollout then derives three versions of the Service from the first two:

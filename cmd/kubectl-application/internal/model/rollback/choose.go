@@ -41,7 +41,7 @@ import (
 //
 //	restore               leaves those fields as the spec has them: image b
 //	restoreOverHotfixes   gives them the revision's values: image a
-//	restoreByDefault      does that only in a manual rollback that changes other fields too: image b
+//	restoreByDefault      does that only in a manual rollback, if other fields change too or restore fails: image b
 
 // request holds the inputs that the plans for all revisions share.
 type request struct {
