@@ -99,6 +99,7 @@ func TestCreateOnlyValueSurvivesAMigrationAndRotations(t *testing.T) {
 	f.wantSecretData(map[string]string{"password": "first"})
 
 	for _, rotated := range []string{"second", ""} {
+		t.Logf("rotating the password to %q", rotated)
 		f.edit(rival, live, func() { live.Data["password"] = []byte(rotated) })
 		f.wantCondition(f.mustApplySet(passwordOnce(), o, "a=Configured", "apply a"), metav1.ConditionTrue, "Applied")
 		f.mustApplySet(passwordOnce(), o, "a=Unchanged")

@@ -181,7 +181,8 @@ func (r *trial) reconcile(desired *unstructured.Unstructured, policy ssa.Policy)
 	result, requests, err := r.call(desired, policy, isTyped)
 	after := r.stored()
 
-	if (result.Action == ssa.Unchanged || result.Action == ssa.Blocked) && after.GetResourceVersion() != before.GetResourceVersion() {
+	reportsNoWrite := result.Action == ssa.Unchanged || result.Action == ssa.Blocked
+	if reportsNoWrite && after.GetResourceVersion() != before.GetResourceVersion() {
 		r.t.Fatalf("got %s, but the object was written", result.Action)
 	}
 	switch {

@@ -141,7 +141,8 @@ func (f *fixture) applyLikeTheServer(field emptiable, value string) {
 	plan, err := f.applier.Plan(intent, before, ssa.Abort)
 	f.must(err)
 	planned := len(plan.Steps) > 0
-	if planned != (action == ssa.Configured) && !(planned && slices.Contains(field.unprovable, value)) {
+	isPrecaution := planned && slices.Contains(field.unprovable, value)
+	if planned != (action == ssa.Configured) && !isPrecaution {
 		f.t.Errorf("got %d steps for the unstructured object, but a plain apply is %s", len(plan.Steps), action)
 	}
 

@@ -150,6 +150,7 @@ func TestApplySetLeavesTerminatingObjectsAlone(t *testing.T) {
 	f.mustApplySet(setOf(settings("b", "1")), o, "b=Created", "apply b")
 	f.owner.SetDeletionTimestamp(new(metav1.Now()))
 	for actions, children := range map[string][]runtime.ApplyConfiguration{"": nil, "b= c=": setOf(settings("b", "2"), settings("c", "1"))} {
+		t.Logf("applying %d children", len(children))
 		result, _ = f.applySet(children, o, actions)
 		f.wantCondition(result, metav1.ConditionFalse, "Terminating", "the owner is being deleted")
 	}
@@ -221,7 +222,7 @@ func TestHooksSurroundMigrationsAndDeletions(t *testing.T) {
 	o.FormerManagers, o.BeforeWrite = []string{"old"}, func(context.Context) error { return denied }
 	for actions, children := range map[string][]runtime.ApplyConfiguration{"a=": setOf(settings("a", "1")), "a= b=": nil} {
 		if _, err := f.applySet(children, o, actions); !errors.Is(err, denied) {
-			t.Errorf("got error %v, want that of BeforeWrite", err)
+			t.Errorf("with %d children: got error %v, want that of BeforeWrite", len(children), err)
 		}
 	}
 	var seen []string

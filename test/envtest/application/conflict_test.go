@@ -102,8 +102,14 @@ func TestOperatorShowsAConflictAndNeverForces(t *testing.T) {
 	f.patch("user", f.app, `{"spec": {"image": "web:2"}}`)
 	f.waitForSynced(v1alpha1.ReasonFieldConflict)
 	conflicts := f.app.Status.Conflicts
-	if len(conflicts) != 1 || conflicts[0].Field != ".spec.replicas" || conflicts[0].Manager != "autoscaler" {
-		t.Errorf("got the conflicts %v", conflicts)
+	if len(conflicts) != 1 {
+		t.Fatalf("got the conflicts %v, want one", conflicts)
+	}
+	if got, want := conflicts[0].Field, ".spec.replicas"; got != want {
+		t.Errorf("the conflict is on %s, want %s", got, want)
+	}
+	if got, want := conflicts[0].Manager, "autoscaler"; got != want {
+		t.Errorf("the conflict is with %s, want %s", got, want)
 	}
 	f.wantDeployment(5, "web:1")
 

@@ -138,7 +138,7 @@ func testForced(t *testing.T, c *Cluster) {
 		g.Eventually(func() (Events, error) { return c.Audit().All(ByFieldManager(manager)) }).
 			Should(ConsistOf(HaveField("Forced()", err == nil)), "force=%s: %v", value, err)
 		if err != nil {
-			g.Expect(err).To(MatchError(apierrors.IsConflict, "is a conflict"))
+			g.Expect(err).To(MatchError(apierrors.IsConflict, "is a conflict"), "force=%s", value)
 		}
 	}
 }

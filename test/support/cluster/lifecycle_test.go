@@ -45,7 +45,7 @@ func sideBySide(t *testing.T) (kept, temporary *Cluster) {
 		wg.Go(func() {
 			c, err := Start(t.Context(), options)
 			if err != nil {
-				t.Error(err)
+				t.Errorf("starting a cluster with %+v: %v", options, err)
 				return
 			}
 			t.Cleanup(func() { _ = c.Stop() }) // testStop checks the result of Stop

@@ -77,7 +77,9 @@ func TestCustomLintRulesReportExactlyTheExpectedFindings(t *testing.T) {
 	run.Stderr = &stderr
 	out, err := run.Output()
 	// Exit code 1 means that there are findings. Higher codes mean that the linter failed.
-	if exit, ok := errors.AsType[*exec.ExitError](err); err != nil && (!ok || exit.ExitCode() > 1) {
+	exit, hasExited := errors.AsType[*exec.ExitError](err)
+	hasFindings := hasExited && exit.ExitCode() == 1
+	if err != nil && !hasFindings {
 		t.Fatalf("golangci-lint: %v\n%s%s", err, out, &stderr)
 	}
 

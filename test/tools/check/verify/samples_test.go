@@ -69,8 +69,11 @@ func TestSamplesUseANonRootImage(t *testing.T) {
 			return err
 		}
 		count++
-		if port := app.Spec.Port; !strings.HasPrefix(app.Spec.Image, "nginxinc/nginx-unprivileged:") || port != nil && *port != 8080 {
-			t.Errorf("%s: image %s, port %v", path, app.Spec.Image, port)
+		if want := "nginxinc/nginx-unprivileged:"; !strings.HasPrefix(app.Spec.Image, want) {
+			t.Errorf("%s: the image is %s, want the prefix %s", path, app.Spec.Image, want)
+		}
+		if port := app.Spec.Port; port != nil && *port != 8080 {
+			t.Errorf("%s: the port is %d, want 8080", path, *port)
 		}
 		return nil
 	})

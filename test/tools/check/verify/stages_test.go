@@ -39,9 +39,14 @@ func TestCIRunsTheChosenStagesAndNamesTheOthers(t *testing.T) {
 		for _, match := range regexp.MustCompile(`made (verify|test|stage-\w+)`).FindAllStringSubmatch(string(output), -1) {
 			targets = append(targets, match[1])
 		}
-		hasEnd := strings.HasSuffix(string(output), c.end+"\n")
-		if strings.Join(targets, " ") != c.targets || !hasEnd || cmd.ProcessState.ExitCode() != c.exitCode {
-			t.Errorf("%s: got %s and the output:\n%s", c.name, cmd.ProcessState, output)
+		if got := strings.Join(targets, " "); got != c.targets {
+			t.Errorf("%s: made the targets %q, want %q", c.name, got, c.targets)
+		}
+		if !strings.HasSuffix(string(output), c.end+"\n") {
+			t.Errorf("%s: the output does not end with %q:\n%s", c.name, c.end, output)
+		}
+		if got := cmd.ProcessState.ExitCode(); got != c.exitCode {
+			t.Errorf("%s: the exit code is %d, want %d", c.name, got, c.exitCode)
 		}
 	}
 }

@@ -113,6 +113,6 @@ func TestKubeconfigsOfTheTourKeepTheUsersProxy(t *testing.T) {
 	ofOperator, err := c.KubeconfigFor(operatorAccount)
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, written := range []string{c.Kubeconfig(), ofOperator} {
-		g.Expect(os.ReadFile(written)).To(ContainSubstring("proxy-url: " + proxy.URL))
+		g.Expect(os.ReadFile(written)).To(ContainSubstring("proxy-url: "+proxy.URL), written)
 	}
 }

@@ -113,8 +113,8 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 
 	for flag, want := range map[string]string{"IMAGE=" + repository: "KUBECONFIG=", "KUBECONFIG=" + c.Kubeconfig(): "IMAGE="} {
 		output, err := runMake(t, "deploy", flag)
-		g.Expect(err).To(HaveOccurred())
-		g.Expect(output).To(ContainSubstring("as in " + want))
+		g.Expect(err).To(HaveOccurred(), "with only %s", flag)
+		g.Expect(output).To(ContainSubstring("as in "+want), "with only %s", flag)
 	}
 
 	// Compiling for a second architecture takes minutes, so the first installation has stand-ins for the binaries.
@@ -127,7 +127,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	g.Expect(o.run(ctx, "deploy")).To(Succeed())
 	for _, architecture := range []string{"amd64", "arm64"} {
 		_, binary := pull(architecture)
-		g.Expect(string(binary)).To(Equal(architecture))
+		g.Expect(string(binary)).To(Equal(architecture), "the binary for %s", architecture)
 	}
 
 	// Deploy again under the same tag, this time with the real operator.

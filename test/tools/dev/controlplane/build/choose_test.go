@@ -61,8 +61,14 @@ func TestKubernetesIsDownloadedOnlyIfThatSavesABuildOrIsPreferred(t *testing.T) 
 				}
 			}
 			chosen, err := choose(t.Context(), source, downloaded, c.prefer)
-			if err != nil || (chosen == downloaded.path) != c.want || !upToDate(chosen, "a") {
-				t.Errorf("chose the download: %t, up to date: %t, error: %v", chosen == downloaded.path, upToDate(chosen, "a"), err)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := chosen == downloaded.path; got != c.want {
+				t.Errorf("chose the download: %t, want %t", got, c.want)
+			}
+			if !upToDate(chosen, "a") {
+				t.Errorf("the chosen folder %s is not up to date", chosen)
 			}
 		})
 	}
