@@ -25,8 +25,14 @@ func TestErrorsAreEscaped(t *testing.T) {
 		{"tree", "web", "--context=\u202e"}, {"render", "-f", "\u202e\x1b[2J"}, {"x\x1b[2J"}, {"owners", "--\u202e"}, {"tree", "web", "--namespace=a\u202e"},
 	} {
 		out, errOut, code := runPlugin(t, append([]string{"kubectl-application", "--server=" + server.URL, "--color=always"}, args...)...)
-		if shown := encode.EscapeLines(out + errOut); shown != out+errOut || code == 0 || !strings.Contains(errOut, "error: ") {
-			t.Errorf("%q, code %d: %s", args, code, shown)
+		if got, want := out+errOut, encode.EscapeLines(out+errOut); got != want {
+			t.Errorf("%q: output = %q, want it escaped as %q", args, got, want)
+		}
+		if code == 0 {
+			t.Errorf("%q: exit code = 0, want a failure", args)
+		}
+		if want := "error: "; !strings.Contains(errOut, want) {
+			t.Errorf("%q: stderr %q lacks %q", args, errOut, want)
 		}
 	}
 }

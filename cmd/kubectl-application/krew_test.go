@@ -2,7 +2,7 @@ package main
 
 import (
 	"errors"
-	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 )
 
@@ -33,11 +34,16 @@ type krewManifest struct {
 					Arch string `json:"arch"`
 				} `json:"matchLabels"`
 			} `json:"selector"`
-			URI    string `json:"uri"`
-			SHA256 string `json:"sha256"`
-			Bin    string `json:"bin"`
+			krewArchive
 		} `json:"platforms"`
 	} `json:"spec"`
+}
+
+// krewArchive describes the download for one platform.
+type krewArchive struct {
+	URI    string `json:"uri"`
+	SHA256 string `json:"sha256"`
+	Bin    string `json:"bin"`
 }
 
 // TestKrewManifestIsValid checks the template, including the placeholders that package.sh fills in.
@@ -49,47 +55,71 @@ func TestKrewManifestIsValid(t *testing.T) {
 	}
 	var manifest krewManifest
 	if err := yaml.UnmarshalStrict(encoded, &manifest); err != nil {
-		t.Fatal(err)
-	}
-	if manifest.APIVersion != "krew.googlecontainertools.github.com/v1alpha2" || manifest.Kind != "Plugin" {
-		t.Errorf("unexpected kind %s of %s", manifest.Kind, manifest.APIVersion)
-	}
-	// kubectl derives the command's name from the plugin's name, and krew requires the file to have that name too.
-	if name := manifest.Metadata.Name; name != "application" || name+".yaml" != filepath.Base(path) {
-		t.Errorf("%s names the plugin %q", path, name)
+		t.Fatalf("parsing %s: %v", path, err)
 	}
 	spec := manifest.Spec
-	if spec.Version != "<version>" || spec.Homepage != "<homepage>" {
-		t.Errorf("the placeholders for package.sh are missing: version %q, homepage %q", spec.Version, spec.Homepage)
+
+	for name, tc := range map[string]struct{ got, want string }{
+		"apiVersion": {got: manifest.APIVersion, want: "krew.googlecontainertools.github.com/v1alpha2"},
+		"kind":       {got: manifest.Kind, want: "Plugin"},
+		"version":    {got: spec.Version, want: "<version>"},
+		"homepage":   {got: spec.Homepage, want: "<homepage>"},
+
+		// kubectl derives the command's name from the plugin's name, and krew requires the file to have that name too.
+		"plugin name": {got: manifest.Metadata.Name, want: "application"},
+		"file name":   {got: filepath.Base(path), want: manifest.Metadata.Name + ".yaml"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if tc.got != tc.want {
+				t.Errorf("got %q, want %q", tc.got, tc.want)
+			}
+		})
 	}
-	if len(spec.ShortDescription) == 0 || len(spec.ShortDescription) > 60 || spec.Description == "" {
-		t.Errorf("descriptions: %q, %q", spec.ShortDescription, spec.Description)
-	}
-	if !strings.Contains(spec.Caveats, completer) {
-		t.Errorf("caveats do not explain how to set up completion: %q", spec.Caveats)
-	}
-	seen := map[string]bool{}
-	for _, p := range spec.Platforms {
-		labels := p.Selector.MatchLabels
-		platform := labels.OS + "_" + labels.Arch
-		if labels.OS == "" || labels.Arch == "" || seen[platform] {
-			t.Errorf("platform %q is incomplete or listed twice", platform)
+
+	t.Run("descriptions", func(t *testing.T) {
+		if n := len(spec.ShortDescription); n == 0 || n > 60 {
+			t.Errorf("shortDescription %q has %d characters, want 1 to 60", spec.ShortDescription, n)
 		}
-		seen[platform] = true
-		bin, extension := "kubectl-application", ".tar.gz"
-		if labels.OS == "windows" {
-			bin, extension = bin+".exe", ".zip"
+		if spec.Description == "" {
+			t.Error("description is empty")
 		}
-		want := fmt.Sprint("<url>/kubectl-application_<version>_"+platform+extension, "<sha256_"+platform+">", bin)
-		if got := fmt.Sprint(p.URI, p.SHA256, p.Bin); got != want {
-			t.Errorf("platform %s: %s, not %s", platform, got, want)
+		if !strings.Contains(spec.Caveats, completer) {
+			t.Errorf("the caveats lack %q, which completion needs:\n%s", completer, spec.Caveats)
 		}
-	}
-	for _, platform := range []string{"linux_amd64", "linux_arm64", "darwin_amd64", "darwin_arm64", "windows_amd64", "windows_arm64"} {
-		if !seen[platform] {
-			t.Errorf("platform %s is missing", platform)
+	})
+
+	t.Run("platforms", func(t *testing.T) {
+		seen := map[string]bool{}
+		for _, p := range spec.Platforms {
+			labels := p.Selector.MatchLabels
+			platform := labels.OS + "_" + labels.Arch
+			if labels.OS == "" || labels.Arch == "" {
+				t.Errorf("selector = %+v, want both os and arch", labels)
+			}
+			if seen[platform] {
+				t.Errorf("platform %s is listed twice", platform)
+			}
+			seen[platform] = true
+
+			bin, extension := "kubectl-application", ".tar.gz"
+			if labels.OS == "windows" {
+				bin, extension = bin+".exe", ".zip"
+			}
+			want := krewArchive{
+				URI:    "<url>/kubectl-application_<version>_" + platform + extension,
+				SHA256: "<sha256_" + platform + ">",
+				Bin:    bin,
+			}
+			if diff := cmp.Diff(want, p.krewArchive); diff != "" {
+				t.Errorf("archive for %s (-want +got):\n%s", platform, diff)
+			}
 		}
-	}
+		for _, platform := range []string{"linux_amd64", "linux_arm64", "darwin_amd64", "darwin_arm64", "windows_amd64", "windows_arm64"} {
+			if !seen[platform] {
+				t.Errorf("platform %s is missing", platform)
+			}
+		}
+	})
 }
 
 func TestKrewFolderHasTheArchivesAndChecksumsOfTheRelease(t *testing.T) {
@@ -108,23 +138,36 @@ func TestKrewFolderHasTheArchivesAndChecksumsOfTheRelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	// With GO=false, any attempt to build an archive fails.
-	run := func(version string) error {
+	packageRelease := func(version string) ([]byte, error) {
 		script := exec.CommandContext(t.Context(), "sh", filepath.Join(krew, "package.sh"))
 		script.Env = append(os.Environ(), "GO=false", "VERSION="+version, "URL=u", "HOMEPAGE=h", "PLATFORMS=linux_amd64 windows_amd64")
-		return script.Run()
+		return script.CombinedOutput()
 	}
 
-	if err := run("v1.2.3"); err != nil {
-		t.Fatal(err)
+	if output, err := packageRelease("v1.2.3"); err != nil {
+		t.Fatalf("package.sh: %v\n%s", err, output)
 	}
-	manifest, err := os.ReadFile(filepath.Join(root, "bin", "krew", "application.yaml"))
-	if err != nil || !strings.Contains(string(manifest), `sha256: "1111"`) || !strings.Contains(string(manifest), `sha256: "2222"`) {
-		t.Errorf("got the error %v and:\n%s", err, manifest)
+	folder := os.DirFS(filepath.Join(root, "bin", "krew"))
+	manifest, err := fs.ReadFile(folder, "application.yaml")
+	if err != nil {
+		t.Fatalf("reading the packaged manifest: %v", err)
 	}
-	if archives, _ := filepath.Glob(filepath.Join(root, "bin", "krew", "kubectl-application_*")); len(archives) != 2 {
-		t.Errorf("got the archives %q", archives)
+	for _, want := range []string{`sha256: "1111"`, `sha256: "2222"`} {
+		if !strings.Contains(string(manifest), want) {
+			t.Errorf("the manifest lacks %q:\n%s", want, manifest)
+		}
 	}
-	if run("v1.2.4") == nil {
-		t.Error("the script has used the checksums of another version")
+
+	archives, err := fs.Glob(folder, "kubectl-application_*")
+	if err != nil {
+		t.Fatalf("listing the archives: %v", err)
+	}
+	want := []string{"kubectl-application_v1.2.3_linux_amd64.tar.gz", "kubectl-application_v1.2.3_windows_amd64.zip"}
+	if diff := cmp.Diff(want, archives); diff != "" {
+		t.Errorf("archives (-want +got):\n%s", diff)
+	}
+
+	if output, err := packageRelease("v1.2.4"); err == nil {
+		t.Errorf("package.sh packaged v1.2.4 with the checksums of v1.2.3, want a failure:\n%s", output)
 	}
 }
