@@ -34,8 +34,17 @@ func TestWatchPrintsOnlyChangedOutput(t *testing.T) {
 			fmt.Fprintln(f.ErrOut, "No conflicts.")
 			return nil
 		})
-		if err != nil || out.String() != "a: 0\n---\na: 1\n---\na: 2\n" || errOut.String() != "No conflicts.\n" || shown < 8 {
-			t.Errorf("%v, shown %d times: %q, %q", err, shown, out, errOut)
+		if err != nil {
+			t.Fatalf("Watch: %v", err)
+		}
+		if want := "a: 0\n---\na: 1\n---\na: 2\n"; out.String() != want {
+			t.Errorf("stdout = %q, want %q", out, want)
+		}
+		if want := "No conflicts.\n"; errOut.String() != want {
+			t.Errorf("stderr = %q, want %q", errOut, want)
+		}
+		if shown < 8 {
+			t.Errorf("the output was built %d times, want at least 8", shown)
 		}
 	})
 }

@@ -81,9 +81,14 @@ func TestNoBatchIsReadAfterAnError(t *testing.T) {
 			}
 			return n, nil
 		})
-		hasFailure := c.firstFailure < len(inputs)
-		if !slices.Equal(values, inputs[:c.firstFailure]) || (err != nil) != hasFailure || int(reads.Load()) != c.wantReads {
-			t.Errorf("%s: got %v and the error %v after %d reads", name, values, err, reads.Load())
+		if want := inputs[:c.firstFailure]; !slices.Equal(values, want) {
+			t.Errorf("%s: values = %v, want %v", name, values, want)
+		}
+		if wantErr := c.firstFailure < len(inputs); (err != nil) != wantErr {
+			t.Errorf("%s: error = %v, want an error: %t", name, err, wantErr)
+		}
+		if got := int(reads.Load()); got != c.wantReads {
+			t.Errorf("%s: got %d reads, want %d", name, got, c.wantReads)
 		}
 	}
 }

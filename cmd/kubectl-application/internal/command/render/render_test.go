@@ -92,8 +92,12 @@ spec:
   livenessProbe: {httpGet: {port: 80}}
   deployment: {spec: {template: {spec: {containers: [{name: app, livenessProbe: {exec: {command: [a]}}}]}}}}
 `, "--filename=-")
-	if err == nil || !strings.Contains(err.Error(), "it cannot be combined with spec.livenessProbe.httpGet") || stdout != "" {
-		t.Errorf("got %v\n%s", err, stdout)
+	const want = "it cannot be combined with spec.livenessProbe.httpGet"
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("error = %v, want one with %q", err, want)
+	}
+	if stdout != "" {
+		t.Errorf("stdout = %q, want none", stdout)
 	}
 }
 
@@ -118,9 +122,16 @@ func TestIncompletePodsPrintNothing(t *testing.T) {
 
 func TestUnknownPortNameIsOnlyAWarning(t *testing.T) {
 	stdout, stderr, err := run(t, simple+"  readinessProbe: {httpGet: {port: probe}}\n  lifecycle: {preStop: {httpGet: {port: stop}}}\n", "--filename=-")
-	if err != nil || stdout == "" || !strings.Contains(stderr, "A probe of container app uses port probe") ||
-		!strings.Contains(stderr, "A hook of container app uses port stop") {
-		t.Errorf("got %v\n%s", err, stderr)
+	if err != nil {
+		t.Fatalf("render: %v", err)
+	}
+	if stdout == "" {
+		t.Error("stdout is empty, want the rendered objects")
+	}
+	for _, want := range []string{"A probe of container app uses port probe", "A hook of container app uses port stop"} {
+		if !strings.Contains(stderr, want) {
+			t.Errorf("stderr lacks %q:\n%s", want, stderr)
+		}
 	}
 }
 
