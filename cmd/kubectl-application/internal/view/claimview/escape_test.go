@@ -52,7 +52,7 @@ func expectEscapedOutput(t *testing.T, text string) {
 	streams := genericiooptions.IOStreams{Out: &out, ErrOut: &out}
 	show := func(context string, change *claims.Change) {
 		out.Reset()
-		printer, plan := printerTo(&out, false), planOf(t, change)
+		printer, plan := printerTo(&out), planOf(t, change)
 		printer.Factory.IOStreams = streams // without the factory's own escaping
 		chooseContext(t, printer.Factory, context)
 		printer.PreviewChange(plan, change)

@@ -32,8 +32,8 @@ const (
 )
 
 // printerTo returns a printer that writes into a buffer.
-func printerTo(out *bytes.Buffer, redact bool) Printer {
-	return Printer{Factory: cli.NewFactory(genericiooptions.IOStreams{Out: out, ErrOut: out}), Redact: redact}
+func printerTo(out *bytes.Buffer) Printer {
+	return Printer{Factory: cli.NewFactory(genericiooptions.IOStreams{Out: out, ErrOut: out})}
 }
 
 // planOf returns a plan that consists of a single change.
@@ -42,63 +42,80 @@ func planOf(t *testing.T, change *claims.Change) *claims.Plan {
 	return &claims.Plan{State: childtest.StateOf(t, change.Child), Changes: []*claims.Change{change}}
 }
 
+// overwritten returns a Deployment in which one manager shares the arguments, and two others have changed values.
+func overwritten(t *testing.T) *childtest.World {
+	t.Helper()
+	return childtest.New(t).
+		Overwrite("sharer", "spec: {template: {spec: {containers: [{name: app, args: [ours]}]}}}").
+		Overwrite("helm", theirs).
+		Overwrite("gitops", "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}")
+}
+
 func TestPreviewsMatchGoldenFiles(t *testing.T) {
-	take := func(fields ...string) func(*children.Child) (*claims.Change, error) {
+	type planner func(*children.Child) (*claims.Change, error)
+	take := func(fields ...string) planner {
 		return func(c *children.Child) (*claims.Change, error) { return claims.Take(c, childtest.Select(fields...)) }
 	}
-	former := func(manager string) func(*children.Child) (*claims.Change, error) {
+	former := func(manager string) planner {
 		return func(c *children.Child) (*claims.Change, error) {
 			return claims.Take(c, &children.Selection{Manager: manager, AllClaims: true})
 		}
 	}
-	give := func(to string, fields ...string) func(*children.Child) (*claims.Change, error) {
+	give := func(to string, fields ...string) planner {
 		return func(c *children.Child) (*claims.Change, error) {
 			return claims.Give(c, fields, &claims.Recipient{Name: to})
 		}
 	}
-	const paused, yielding = "{paused: true, " + ourSpecRest, "{conflictPolicy: Yield, " + ourSpecRest
+	const (
+		ourFields = "image: ours, replicas: 3, env: [{name: A, value: ours}], args: [ours]"
+		paused    = "{paused: true, " + ourFields + "}"
+		yielding  = "{conflictPolicy: Yield, " + ourFields + "}"
+		agreeing  = "{image: theirs, replicas: 7}"
+	)
+	withSidecar := func(t *testing.T) *childtest.World {
+		return overwritten(t).Overwrite("mesh",
+			"spec: {template: {spec: {containers: [{name: app}, {name: proxy, image: theirs, ports: [{containerPort: 1}]}]}}}")
+	}
+	withSharedImage := func(t *testing.T) *childtest.World {
+		w := overwritten(t)
+		w.Reconcile(agreeing)
+		return w
+	}
+
+	// Each case has a golden file of the same name.
 	for name, tc := range map[string]struct {
+		world  func(*testing.T) *childtest.World
 		spec   string
-		plan   func(*children.Child) (*claims.Change, error)
+		plan   planner
 		redact bool
 	}{
-		"take-one":               {spec: ourSpec, plan: take(image)},
-		"take-all":               {spec: ourSpec, plan: take(image, replicas, variable)},
-		"take-all-redacted":      {spec: ourSpec, plan: take(image, replicas, variable), redact: true},
-		"take-one-yielding":      {spec: yielding, plan: take(image)},
-		"take-paused":            {spec: paused, plan: take(image)},
-		"take-some":              {spec: ourSpec, plan: take(image, app+".args", ".metadata.labels.app")},
-		"take-nothing":           {spec: ourSpec, plan: take(app + ".args")},
-		"take-shared":            {spec: "{image: theirs, replicas: 7}", plan: take(image)},
-		"take-former":            {spec: ourSpec, plan: former("helm")},
-		"take-former-unwanted":   {spec: ourSpec, plan: former("mesh")},
-		"give-args":              {spec: ourSpec, plan: give("new", app+".args")},
-		"give-required":          {spec: ourSpec, plan: give("new", ".metadata.labels.app")},
-		"give-required-yielding": {spec: yielding, plan: give("new", ".metadata.labels.app")},
-		"give-unwanted":          {spec: "{image: ours, paused: true}", plan: give("new", app+".args")},
-		"give-shared":            {spec: ourSpec, plan: give("sharer", app+".args")},
+		"take-one":             {world: overwritten, spec: ourSpec, plan: take(image)},
+		"take-all":             {world: overwritten, spec: ourSpec, plan: take(image, replicas, variable)},
+		"take-all-redacted":    {world: overwritten, spec: ourSpec, plan: take(image, replicas, variable), redact: true},
+		"take-one-yielding":    {world: overwritten, spec: yielding, plan: take(image)},
+		"take-paused":          {world: overwritten, spec: paused, plan: take(image)},
+		"take-some":            {world: overwritten, spec: ourSpec, plan: take(image, app+".args", ".metadata.labels.app")},
+		"take-nothing":         {world: childtest.New, spec: ourSpec, plan: take(app + ".args")},
+		"take-shared":          {world: withSharedImage, spec: agreeing, plan: take(image)},
+		"take-former":          {world: overwritten, spec: ourSpec, plan: former("helm")},
+		"take-former-unwanted": {world: withSidecar, spec: ourSpec, plan: former("mesh")},
+
+		"give-args":              {world: overwritten, spec: ourSpec, plan: give("new", app+".args")},
+		"give-required":          {world: overwritten, spec: ourSpec, plan: give("new", ".metadata.labels.app")},
+		"give-required-yielding": {world: overwritten, spec: yielding, plan: give("new", ".metadata.labels.app")},
+		"give-unwanted":          {world: overwritten, spec: "{image: ours, paused: true}", plan: give("new", app+".args")},
+		"give-shared":            {world: overwritten, spec: ourSpec, plan: give("sharer", app+".args")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := childtest.New(t).
-				Overwrite("sharer", "spec: {template: {spec: {containers: [{name: app, args: [ours]}]}}}").
-				Overwrite("helm", theirs).
-				Overwrite("gitops", "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}")
-			if name == "take-former-unwanted" {
-				w.Overwrite("mesh",
-					"spec: {template: {spec: {containers: [{name: app}, {name: proxy, image: theirs, ports: [{containerPort: 1}]}]}}}")
-			}
-			if name == "take-shared" {
-				w.Reconcile(tc.spec)
-			}
-			if name == "take-nothing" {
-				w = childtest.New(t)
-			}
-			change, err := tc.plan(w.Child(tc.spec))
+			change, err := tc.plan(tc.world(t).Child(tc.spec))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("planning the change: %v", err)
 			}
+			plan := planOf(t, change)
+
 			var out bytes.Buffer
-			printer, plan := printerTo(&out, tc.redact), planOf(t, change)
+			printer := printerTo(&out)
+			printer.Redact = tc.redact
 			printer.PreviewChange(plan, change)
 			if !change.IsEmpty() {
 				out.WriteString("Done.\n")
@@ -110,21 +127,29 @@ func TestPreviewsMatchGoldenFiles(t *testing.T) {
 	}
 }
 
-const ourSpecRest = "image: ours, replicas: 3, env: [{name: A, value: ours}], args: [ours]}"
-
 // TestTakeCommandWarnsOfAutoscaler checks for a warning, because taking the replica count from an autoscaler can scale down
 // under load, and lasts only until the autoscaler's next write.
 func TestTakeCommandWarnsOfAutoscaler(t *testing.T) {
-	for manager, wantsWarning := range map[string]bool{managedfields.Autoscaler.Name: true, "kubectl": false} {
-		change, err := claims.Take(childtest.Scaled(t, manager), childtest.Select(replicas))
-		if err != nil {
-			t.Fatal(err)
-		}
-		var out bytes.Buffer
-		printerTo(&out, false).Preview(planOf(t, change))
-		if strings.Contains(out.String(), "value: 20 -> 3, by its next apply\n  "+words.AutoscalerWarning+"\n") != wantsWarning {
-			t.Errorf("%s: want a warning: %t, got:\n%s", manager, wantsWarning, out.String())
-		}
+	warning := "value: 20 -> 3, by its next apply\n  " + words.AutoscalerWarning + "\n"
+	for name, tc := range map[string]struct {
+		manager     string
+		wantWarning bool
+	}{
+		"scaled by an autoscaler": {manager: managedfields.Autoscaler.Name, wantWarning: true},
+		"scaled with kubectl":     {manager: "kubectl"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			change, err := claims.Take(childtest.Scaled(t, tc.manager), childtest.Select(replicas))
+			if err != nil {
+				t.Fatalf("Take: %v", err)
+			}
+
+			var out bytes.Buffer
+			printerTo(&out).Preview(planOf(t, change))
+			if got := strings.Contains(out.String(), warning); got != tc.wantWarning {
+				t.Errorf("the preview contains %q: %t, want %t:\n%s", warning, got, tc.wantWarning, out.String())
+			}
+		})
 	}
 }
 
@@ -132,25 +157,41 @@ func TestTakeCommandWarnsOfAutoscaler(t *testing.T) {
 // the spec.
 func TestKeepCommandLeavesAStatusConflictAndSuggestsTakeCommand(t *testing.T) {
 	app := childtest.New(t).Application("{image: ours}")
-	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: v1alpha1.Kind, Name: "web",
-		Field: ".status.phase", Manager: "liar", Operation: "Update", Subresource: "status"}}
+	app.Status.Conflicts = []v1alpha1.FieldConflict{{
+		Kind:        v1alpha1.Kind,
+		Name:        "web",
+		Field:       ".status.phase",
+		Manager:     "liar",
+		Operation:   "Update",
+		Subresource: "status",
+	}}
 	app.ManagedFields = []metav1.ManagedFieldsEntry{{
-		Manager: "liar", Operation: "Update", Subresource: "status", APIVersion: v1alpha1.SchemeGroupVersion.String(),
-		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:phase":{}}}`),
+		Manager:     "liar",
+		Operation:   "Update",
+		Subresource: "status",
+		APIVersion:  v1alpha1.SchemeGroupVersion.String(),
+		FieldsType:  "FieldsV1",
+		FieldsV1:    metav1.NewFieldsV1(`{"f:status":{"f:phase":{}}}`),
 	}}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("ToUnstructured: %v", err)
 	}
-	change, err := claims.Keep(&state.State{App: app, Application: &unstructured.Unstructured{Object: content}}, &children.Selection{}, spec.KeepOptions{})
+	current := &state.State{App: app, Application: &unstructured.Unstructured{Object: content}}
+
+	change, err := claims.Keep(current, &children.Selection{}, spec.KeepOptions{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("Keep: %v", err)
 	}
-	var out bytes.Buffer
 	plan := planOf(t, change)
-	printerTo(&out, false).PreviewChange(plan, change)
+	if !plan.LeavesConflicts() {
+		t.Error("LeavesConflicts() = false, want true")
+	}
+
+	var out bytes.Buffer
+	printerTo(&out).PreviewChange(plan, change)
 	const want = "\n  kubectl application take web --object=status --field=.status.phase --namespace=shop\n"
-	if !plan.LeavesConflicts() || !strings.HasSuffix(out.String(), want) {
-		t.Errorf("the conflict is not reported as remaining: %s", out.String())
+	if !strings.HasSuffix(out.String(), want) {
+		t.Errorf("the preview does not end with %q:\n%s", want, out.String())
 	}
 }

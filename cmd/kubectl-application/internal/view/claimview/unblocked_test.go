@@ -62,8 +62,10 @@ func TestPreviewListsEditsThatAConflictHasBlocked(t *testing.T) {
 				changes = append(changes, kept)
 			}
 			var out bytes.Buffer
+			printer := printerTo(&out)
+			printer.Redact = tc.redact
 			for _, unblocked := range (&claims.Plan{State: s, Changes: changes}).Unblocked() {
-				printerTo(&out, tc.redact).previewUnblocked(unblocked)
+				printer.previewUnblocked(unblocked)
 			}
 			if diff := cmp.Diff(tc.want, out.String()); diff != "" {
 				t.Errorf("the blocked edits differ (-want +got):\n%s", diff)

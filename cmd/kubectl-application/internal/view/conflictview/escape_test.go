@@ -96,10 +96,14 @@ func TestMapKeysCannotInjectShellCommands(t *testing.T) {
 		}
 		const yield = `--patch={"spec":{"conflictPolicy":"Yield"}}`
 		calls := slices.DeleteFunc(paste(t, commands), func(call []string) bool { return call[0] == "patch" && call[3] == yield })
+		field := "--field=" + printable.Text(found.Conflicts[0].Field)
+		keep, take := []string{"application", "keep", "web"}, []string{"application", "take", "web"}
 		for _, call := range calls {
-			if call[0] != "application" || !slices.Contains([]string{"keep", "take"}, call[1]) || call[2] != "web" ||
-				!slices.Contains(call, "--all") && !slices.Contains(call, "--field="+printable.Text(found.Conflicts[0].Field)) {
-				t.Errorf("%q: unexpected kubectl call: %q", key, call)
+			if start := call[:min(3, len(call))]; !slices.Equal(start, keep) && !slices.Equal(start, take) {
+				t.Errorf("%q: kubectl got %q, want it to start with %q or %q", key, call, keep, take)
+			}
+			if !slices.Contains(call, "--all") && !slices.Contains(call, field) {
+				t.Errorf("%q: kubectl got %q, want --all or %q among the arguments", key, call, field)
 			}
 		}
 		if len(calls) != 5 {

@@ -20,20 +20,20 @@ import (
 )
 
 func TestConflictOutputMatchesGoldenFiles(t *testing.T) {
+	// One scenario is enough for these formats: YAML has JSON's data, and Table is the first part of Wide.
+	extraFormats := map[string][]string{"many": {Table, YAML}}
+	redactedFormats := map[string][]string{"env": {Wide, JSON}, "partial": {Wide, JSON}}
+
 	for name, scenario := range conflictstest.Scenarios {
 		t.Run(name, func(t *testing.T) {
 			found := conflictstest.Find(t, name, scenario)
-			formats := []string{Wide, JSON}
-			if name == "many" { // one scenario is enough: YAML has JSON's data, and Table is the first part of Wide
-				formats = append(formats, Table, YAML)
-			}
-			for _, format := range formats {
+			for _, format := range append([]string{Wide, JSON}, extraFormats[name]...) {
 				golden.Check(t, name+"."+format, render(t, found, format))
 			}
+
 			conflicts.Redact(found.Conflicts)
-			if name == "env" || name == "partial" {
-				golden.Check(t, name+".redacted.wide", render(t, found, Wide))
-				golden.Check(t, name+".redacted.json", render(t, found, JSON))
+			for _, format := range redactedFormats[name] {
+				golden.Check(t, name+".redacted."+format, render(t, found, format))
 			}
 		})
 	}
@@ -46,29 +46,39 @@ func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 	var b bytes.Buffer
 	p := &Printer{Out: &b, Format: Wide, Namespaces: true, Now: fieldserver.Timestamp}
 	if err := p.Print([]conflicts.Report{here, there}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("Print: %v", err)
 	}
 	for _, namespace := range []string{"shop", "den"} {
-		if want := "\n\nApplication web in namespace " + namespace + ":\ndeployment/web: updates are blocked by 1 conflict"; !strings.Contains(b.String(), want) {
-			t.Errorf("a heading with the namespace is missing: %s", b.String())
-		}
+		t.Run(namespace, func(t *testing.T) {
+			want := "\n\nApplication web in namespace " + namespace + ":\ndeployment/web: updates are blocked by 1 conflict"
+			if !strings.Contains(b.String(), want) {
+				t.Errorf("the output lacks %q:\n%s", want, b.String())
+			}
+		})
 	}
 }
 
 func TestRedactHidesValuesInEveryFormat(t *testing.T) {
 	for _, name := range []string{"env", "partial", "source-for-value"} {
-		t.Run(name, func(t *testing.T) { expectRedacted(t, conflictstest.Find(t, name, conflictstest.Scenarios[name])) })
+		t.Run(name, func(t *testing.T) {
+			found := conflictstest.Find(t, name, conflictstest.Scenarios[name])
+			conflicts.Redact(found.Conflicts)
+			for _, format := range Formats {
+				t.Run(format, func(t *testing.T) { expectRedacted(t, render(t, found, format)) })
+			}
+		})
 	}
 }
 
-func expectRedacted(t *testing.T, found conflicts.Report) {
+func expectRedacted(t *testing.T, printed string) {
 	t.Helper()
-	conflicts.Redact(found.Conflicts)
-	for _, format := range []string{Wide, Table, JSON, YAML} {
-		printed := render(t, found, format)
-		if strings.Contains(printed, "secret") || strings.Contains(printed, "ours") || !strings.Contains(printed, "***") {
-			t.Errorf("%s shows:\n%s", format, printed)
+	for _, value := range []string{"secret", "ours"} {
+		if strings.Contains(printed, value) {
+			t.Errorf("the output shows %q, want it hidden:\n%s", value, printed)
 		}
+	}
+	if !strings.Contains(printed, "***") {
+		t.Errorf("the output lacks the placeholder ***:\n%s", printed)
 	}
 }
 
@@ -83,9 +93,22 @@ status:
   - {kind: Deployment, name: web, field: .spec.replicas, manager: liar, operation: Update, apiVersion: apps/v1}
 `)
 	object.SetManagedFields([]metav1.ManagedFieldsEntry{
-		{Manager: "kubectl", Operation: "Apply", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`)},
-		{Manager: "liar", Operation: "Update", Subresource: "status", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1",
-			FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{},"f:phase":{}}}`), Time: &metav1.Time{Time: fieldserver.Timestamp}},
+		{
+			Manager:    "kubectl",
+			Operation:  "Apply",
+			APIVersion: "application.mycompany.io/v1alpha1",
+			FieldsType: "FieldsV1",
+			FieldsV1:   metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`),
+		},
+		{
+			Manager:     "liar",
+			Operation:   "Update",
+			Subresource: "status",
+			APIVersion:  "application.mycompany.io/v1alpha1",
+			FieldsType:  "FieldsV1",
+			FieldsV1:    metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{},"f:phase":{}}}`),
+			Time:        &metav1.Time{Time: fieldserver.Timestamp},
+		},
 	})
 	found := conflictstest.ConflictsOf(t, object)
 	golden.Check(t, "status.wide", render(t, found, Wide))
@@ -95,8 +118,12 @@ status:
 // FuzzFind checks that no managedFields entry causes a panic, or gets an escape character into the output.
 func FuzzFind(f *testing.F) {
 	for _, fields := range []string{
-		`{"f:spec":{"f:replicas":{}}}`, `{"f:spec":{".":{},"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}}}`,
-		`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":1}":{"f:image":{}},"v:3":{},"i:7":{}}}}}}`, `{`, `null`, ``,
+		`{"f:spec":{"f:replicas":{}}}`,
+		`{"f:spec":{".":{},"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}}}`,
+		`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":1}":{"f:image":{}},"v:3":{},"i:7":{}}}}}}`,
+		`{`,
+		`null`,
+		``,
 	} {
 		f.Add("helm", "Apply", "", "apps/v1", fields)
 		f.Add("kubectl\x1b[31m", "Update", "scale", "extensions/v1beta1", fields)
@@ -110,17 +137,25 @@ func FuzzFind(f *testing.F) {
 		}
 		child := scaled.WithManagedFields(scaled.Live.GetManagedFields())
 		child.Live.SetManagedFields(append(child.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
-			Manager: manager, Operation: metav1.ManagedFieldsOperationType(operation), Subresource: subresource,
-			APIVersion: version, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
+			Manager:     manager,
+			Operation:   metav1.ManagedFieldsOperationType(operation),
+			Subresource: subresource,
+			APIVersion:  version,
+			FieldsType:  "FieldsV1",
+			FieldsV1:    metav1.NewFieldsV1(fields),
 		}))
-		found, err := conflicts.WithResolutions(shell.Target{Namespace: child.App.Namespace},
-			&state.State{App: child.App, Application: conflictstest.Application(t, conflictstest.Spec), Children: []*children.Child{child}})
+
+		found, err := conflicts.WithResolutions(shell.Target{Namespace: child.App.Namespace}, &state.State{
+			App:         child.App,
+			Application: conflictstest.Application(t, conflictstest.Spec),
+			Children:    []*children.Child{child},
+		})
 		if err != nil {
-			return
+			return // a malformed entry may be rejected
 		}
-		for _, format := range []string{Wide, Table, JSON, YAML} {
+		for _, format := range Formats {
 			if printed := render(t, found, format); strings.Contains(printed, "\x1b") {
-				t.Errorf("a manager's name reaches the terminal: %q", printed)
+				t.Errorf("the %s output for manager %q has a raw escape character: %q", format, manager, printed)
 			}
 		}
 	})
@@ -131,7 +166,7 @@ func render(t *testing.T, found conflicts.Report, format string) string {
 	var b bytes.Buffer
 	p := &Printer{Out: &b, Format: format, Namespaces: format == Table, Now: fieldserver.Timestamp.Add(3 * time.Minute)}
 	if err := p.Print([]conflicts.Report{found}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("Print as %s: %v", format, err)
 	}
 	return b.String()
 }

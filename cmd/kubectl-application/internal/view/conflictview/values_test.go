@@ -42,20 +42,28 @@ func TestTableShowsTheDifferenceOfTwoValuesAtEachWidth(t *testing.T) {
 		"one more letter":   {conflicts.Conflict{Desired: long, Live: long + "x"}, "x", "x"},
 		"a number and text": {conflicts.Conflict{Desired: int64(80), Live: "80"}, "80", `"80"`},
 	} {
-		c.conflict.Kind = "Deployment"
-		c.conflict.Field = `.spec.template.spec.containers[name="app"].image`
-		c.conflict.Owners = []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update"}}
-		for width := 60; width <= 200; width++ {
-			var out strings.Builder
-			rows := Rows([]conflicts.Conflict{c.conflict}, time.Time{}, FromObject)
-			if err := table.Write(&out, cli.Terminal{Width: width}, rows[1]); err != nil {
-				t.Fatal(err)
+		t.Run(name, func(t *testing.T) {
+			c.conflict.Kind = "Deployment"
+			c.conflict.Field = `.spec.template.spec.containers[name="app"].image`
+			c.conflict.Owners = []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update"}}
+			for width := 60; width <= 200; width++ {
+				var out strings.Builder
+				rows := Rows([]conflicts.Conflict{c.conflict}, time.Time{}, FromObject)
+				if err := table.Write(&out, cli.Terminal{Width: width}, rows[1]); err != nil {
+					t.Fatal(err)
+				}
+				cells := strings.Fields(out.String())
+				wanted, live := cells[2], cells[3]
+				if wanted == live {
+					t.Fatalf("at %d columns, both cells are %q, want them to differ", width, live)
+				}
+				if !strings.Contains(wanted, c.wanted) {
+					t.Fatalf("at %d columns, the WANTED cell %q lacks %q", width, wanted, c.wanted)
+				}
+				if !strings.Contains(live, c.live) {
+					t.Fatalf("at %d columns, the LIVE cell %q lacks %q", width, live, c.live)
+				}
 			}
-			cells := strings.Fields(out.String())
-			if wanted, live := cells[2], cells[3]; wanted == live || !strings.Contains(wanted, c.wanted) || !strings.Contains(live, c.live) {
-				t.Errorf("%s, at %d columns: %s", name, width, out.String())
-				break
-			}
-		}
+		})
 	}
 }

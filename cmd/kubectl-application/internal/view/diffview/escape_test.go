@@ -120,7 +120,15 @@ func TestExternalProgramWritesDirectlyToTheTerminal(t *testing.T) {
 	if err := d.write(t.Context(), "deployment/web", before, after); err != nil {
 		t.Fatal(err)
 	}
-	if drawn, text, _ := strings.Cut(out.String(), "\x1b[2J"); drawn != "" || !strings.Contains(text, `\u202e`) || encode.EscapeLines(text) != text {
-		t.Errorf("%q", out.String())
+	const clearScreen = "\x1b[2J"
+	document, ok := strings.CutPrefix(out.String(), clearScreen)
+	if !ok {
+		t.Fatalf("output = %q, want the prefix %q", out.String(), clearScreen)
+	}
+	if want := `\u202e`; !strings.Contains(document, want) {
+		t.Errorf("the document %q lacks %q", document, want)
+	}
+	if want := encode.EscapeLines(document); document != want {
+		t.Errorf("document = %q, want it escaped as %q", document, want)
 	}
 }

@@ -102,7 +102,7 @@ func TestImagesAreSplitAroundTheirNameAndTag(t *testing.T) {
 			got = append(got, text(part))
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("(-want +got):\n%s", diff)
+			t.Errorf("parts of %s (-want +got):\n%s", strings.Join(want, ""), diff)
 		}
 	}
 }

@@ -24,8 +24,15 @@ func TestLogLinesActOnNeitherTerminalNorRunner(t *testing.T) {
 		p := &Progress{ErrOut: &out}
 		p.Log("web-1", "app", []string{line, "# [ok] a::b"}, false)
 		p.PodEvent("web-1", printable.Bound(line, 100))
-		if got := out.String(); active.MatchString(got) || len(got) > 2000 || !strings.Contains(got, "\n| # [ok] a::b\n") {
-			t.Errorf("%s: got %q", name, got)
+		got := out.String()
+		if match := active.FindString(got); match != "" {
+			t.Errorf("%s: the output has %q, want it escaped: %q", name, match, got)
+		}
+		if len(got) > 2000 {
+			t.Errorf("%s: the output has %d bytes, want at most 2000", name, len(got))
+		}
+		if want := "\n| # [ok] a::b\n"; !strings.Contains(got, want) {
+			t.Errorf("%s: the output lacks the harmless line %q: %q", name, want, got)
 		}
 	}
 }

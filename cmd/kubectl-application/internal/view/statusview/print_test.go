@@ -75,7 +75,7 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 	} {
 		var out bytes.Buffer
 		if err := write(&out); err != nil {
-			t.Fatal(err)
+			t.Fatalf("printing %s: %v", name, err)
 		}
 		golden.Check(t, name, out.String())
 	}

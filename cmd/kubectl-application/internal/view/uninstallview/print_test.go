@@ -13,35 +13,50 @@ import (
 
 func TestPrintListsLossesAndCommandsForTheScope(t *testing.T) {
 	web := uninstall.Loss{Namespace: "shop", Name: "web", Children: []string{"deployment/web", "service/web"}}
-	for want, tc := range map[string]struct {
+	for name, tc := range map[string]struct {
 		namespace string
 		losses    []uninstall.Loss
+		want      string
 	}{
-		"No Applications or leftover children found.\n": {},
-		"No Applications or leftover children found in namespace shop. Other namespaces may have some, and deleting the\nCustomResourceDefinition would delete them: omit --namespace to look everywhere.\n": {namespace: "shop"},
-		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
+		"nothing in the cluster": {want: "No Applications or leftover children found.\n"},
+		"nothing in the namespace": {
+			namespace: "shop",
+			want: "No Applications or leftover children found in namespace shop. Other namespaces may have some, and deleting the\n" +
+				"CustomResourceDefinition would delete them: omit --namespace to look everywhere.\n",
+		},
+		"an Application in the cluster": {
+			losses: []uninstall.Loss{web},
+			want: `NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
 shop        web           deployment/web, service/web   deleted
 
 While the operator still runs, delete the Applications, and keep their children:
   kubectl delete applications.application.mycompany.io --all --all-namespaces --cascade=orphan --context=test
 or delete the children as well, unless deletionPolicy is Orphan:
   kubectl delete applications.application.mycompany.io --all --all-namespaces --context=test
-`: {losses: []uninstall.Loss{web}},
-		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
+`,
+		},
+		"an Application in the namespace": {
+			namespace: "shop",
+			losses:    []uninstall.Loss{web},
+			want: `NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
 shop        web           deployment/web, service/web   deleted
 
 While the operator still runs, delete the Applications, and keep their children:
   kubectl delete applications.application.mycompany.io --all --cascade=orphan --namespace=shop --context=test
 or delete the children as well, unless deletionPolicy is Orphan:
   kubectl delete applications.application.mycompany.io --all --namespace=shop --context=test
-`: {namespace: "shop", losses: []uninstall.Loss{web}},
+`,
+		},
 	} {
-		var out bytes.Buffer
-		if err := Print(&out, cli.Terminal{}, shell.Target{Namespace: tc.namespace, Flags: []string{"--context=test"}}, tc.losses); err != nil {
-			t.Fatal(err)
-		}
-		if diff := cmp.Diff(want, out.String()); diff != "" {
-			t.Errorf("(-want +got):\n%s", diff)
-		}
+		t.Run(name, func(t *testing.T) {
+			var out bytes.Buffer
+			target := shell.Target{Namespace: tc.namespace, Flags: []string{"--context=test"}}
+			if err := Print(&out, cli.Terminal{}, target, tc.losses); err != nil {
+				t.Fatalf("Print: %v", err)
+			}
+			if diff := cmp.Diff(tc.want, out.String()); diff != "" {
+				t.Errorf("output (-want +got):\n%s", diff)
+			}
+		})
 	}
 }
