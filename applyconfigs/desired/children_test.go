@@ -2,6 +2,8 @@ package desired_test
 
 import (
 	"errors"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,174 +34,261 @@ func everyShortField() *v1alpha1.Application {
 
 func withPartials(t *testing.T, app *v1alpha1.Application, deployment, service string) *v1alpha1.Application {
 	t.Helper()
-	for manifest, field := range map[string]**runtime.RawExtension{deployment: &app.Spec.Deployment, service: &app.Spec.Service} {
-		if manifest == "" {
-			continue
-		}
-		raw, err := yaml.YAMLToJSON([]byte(manifest))
-		if err != nil {
-			t.Fatal(err)
-		}
-		*field = &runtime.RawExtension{Raw: raw}
+	if deployment != "" {
+		app.Spec.Deployment = rawPartial(t, deployment)
+	}
+	if service != "" {
+		app.Spec.Service = rawPartial(t, service)
 	}
 	return app
 }
 
-// TestFieldSetTwiceIsRejected checks that a partial object must not set a field that a short field sets, and that the error
-// names both.
+func rawPartial(t *testing.T, manifest string) *runtime.RawExtension {
+	t.Helper()
+	raw, err := yaml.YAMLToJSON([]byte(manifest))
+	if err != nil {
+		t.Fatalf("parsing %s: %v", manifest, err)
+	}
+	return &runtime.RawExtension{Raw: raw}
+}
+
+// A partial object must not set a field that a short field sets. The error names both.
 func TestFieldSetTwiceIsRejected(t *testing.T) {
 	const (
 		container = `spec.deployment.spec.template.spec.containers[name="app"].`
 		both      = " sets this field as well: keep one of the two"
 		needed    = " sets this field as well: remove it here"
 	)
-	app := func(field string) string {
-		return "{spec: {template: {spec: {containers: [{name: app, " + field + "}]}}}}"
-	}
-	for _, c := range []struct{ deployment, service, problem string }{
-		{"{spec: {replicas: 3}}", "", "spec.deployment.spec.replicas: spec.replicas" + both},
-		{app("image: web:1"), "", container + "image: spec.image" + needed},
-		{app("imagePullPolicy: Never"), "", container + "imagePullPolicy: spec.imagePullPolicy" + both},
-		{app("command: [a]"), "", container + "command: spec.command" + both},
-		{app("args: [a]"), "", container + "args: spec.args" + both},
-		{app("env: [{name: A, value: b}]"), "", container + `env[name="A"].value: spec.env` + both},
-		{app("envFrom: [{configMapRef: {name: c}}]"), "", container + "envFrom: spec.envFrom" + both},
-		{app("resources: {limits: {cpu: 2}}"), "", container + "resources.limits.cpu: spec.resources" + both},
-		{app("livenessProbe: {tcpSocket: {port: 81}}"), "", container + "livenessProbe.tcpSocket.port: spec.livenessProbe" + needed},
-		{app("readinessProbe: {tcpSocket: {port: 81}}"), "", container + "readinessProbe.tcpSocket.port: spec.readinessProbe" + needed},
-		{app("startupProbe: {tcpSocket: {port: 81}}"), "", container + "startupProbe.tcpSocket.port: spec.startupProbe" + needed},
-		{app("ports: [{containerPort: 8080, name: http}]"), "", container + `ports[containerPort=8080,protocol="TCP"].name: spec.portName` + needed},
-		{"", "{spec: {type: NodePort}}", "spec.service.spec.type: spec.expose" + needed},
+	for _, c := range []struct{ name, deployment, service, want string }{
+		{name: "replicas", deployment: "{spec: {replicas: 3}}", want: "spec.deployment.spec.replicas: spec.replicas" + both},
+		{name: "image", deployment: inContainer("image: web:1"), want: container + "image: spec.image" + needed},
+		{
+			name:       "imagePullPolicy",
+			deployment: inContainer("imagePullPolicy: Never"),
+			want:       container + "imagePullPolicy: spec.imagePullPolicy" + both,
+		},
+		{name: "command", deployment: inContainer("command: [a]"), want: container + "command: spec.command" + both},
+		{name: "args", deployment: inContainer("args: [a]"), want: container + "args: spec.args" + both},
+		{
+			name:       "value of a variable",
+			deployment: inContainer("env: [{name: A, value: b}]"),
+			want:       container + `env[name="A"].value: spec.env` + both,
+		},
+		{
+			name:       "envFrom",
+			deployment: inContainer("envFrom: [{configMapRef: {name: c}}]"),
+			want:       container + "envFrom: spec.envFrom" + both,
+		},
+		{
+			name:       "resource limit",
+			deployment: inContainer("resources: {limits: {cpu: 2}}"),
+			want:       container + "resources.limits.cpu: spec.resources" + both,
+		},
+		{
+			name:       "livenessProbe",
+			deployment: inContainer("livenessProbe: {tcpSocket: {port: 81}}"),
+			want:       container + "livenessProbe.tcpSocket.port: spec.livenessProbe" + needed,
+		},
+		{
+			name:       "readinessProbe",
+			deployment: inContainer("readinessProbe: {tcpSocket: {port: 81}}"),
+			want:       container + "readinessProbe.tcpSocket.port: spec.readinessProbe" + needed,
+		},
+		{
+			name:       "startupProbe",
+			deployment: inContainer("startupProbe: {tcpSocket: {port: 81}}"),
+			want:       container + "startupProbe.tcpSocket.port: spec.startupProbe" + needed,
+		},
+		{
+			name:       "port name",
+			deployment: inContainer("ports: [{containerPort: 8080, name: http}]"),
+			want:       container + `ports[containerPort=8080,protocol="TCP"].name: spec.portName` + needed,
+		},
+		{name: "Service type", service: "{spec: {type: NodePort}}", want: "spec.service.spec.type: spec.expose" + needed},
 	} {
-		spec := everyShortField()
-		spec.Spec.PortName = new("web")
-		problems := problemsOf(withPartials(t, spec, c.deployment, c.service))
-		if len(problems) != 1 || problems[0].Error() != c.problem {
-			t.Errorf("%s%s: got %v, want %s", c.deployment, c.service, problems, c.problem)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			app := withPartials(t, everyShortField(), c.deployment, c.service)
+			app.Spec.PortName = new("web")
+			expectOnlyProblem(t, app, c.want)
+		})
 	}
 }
 
-// TestShortFieldThatContradictsPartialObjectIsRejected checks that mutually exclusive fields are rejected if one is a
-// short field and the other is in a partial object.
 func TestShortFieldThatContradictsPartialObjectIsRejected(t *testing.T) {
 	const container = `spec.deployment.spec.template.spec.containers[name="app"].`
-	for _, c := range []struct{ deployment, service, problem string }{
-		{inContainer("env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"), "",
-			container + `env[name="A"].valueFrom: it cannot be combined with spec.env[name="A"].value: change or remove one of the two`},
-		{inContainer("livenessProbe: {exec: {command: [a]}}"), "",
-			container + "livenessProbe.exec: it cannot be combined with spec.livenessProbe.httpGet: change or remove one of the two"},
-		{inContainer("ports: [{name: app, containerPort: 81}]"), "",
-			container + `ports[containerPort=81,protocol="TCP"].name: it cannot be combined with spec.port: change or remove one of the two`},
-		{"", "{spec: {ports: [{port: 81}]}}", ""}, // valid, because another manager may add the port's name
-		{"", "{spec: {loadBalancerSourceRanges: [192.0.2.0/24]}}", ""},
-		{inContainer("livenessProbe: {httpGet: {scheme: HTTPS}}, env: [{name: B, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"), "", ""},
+	for _, c := range []struct{ name, deployment, service, want string }{
+		{
+			name:       "a variable with a value and a source",
+			deployment: inContainer("env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"),
+			want:       container + `env[name="A"].valueFrom: it cannot be combined with spec.env[name="A"].value: change or remove one of the two`,
+		},
+		{
+			name:       "a probe with two handlers",
+			deployment: inContainer("livenessProbe: {exec: {command: [a]}}"),
+			want:       container + "livenessProbe.exec: it cannot be combined with spec.livenessProbe.httpGet: change or remove one of the two",
+		},
+		{
+			name:       "two ports with one name",
+			deployment: inContainer("ports: [{name: app, containerPort: 81}]"),
+			want:       container + `ports[containerPort=81,protocol="TCP"].name: it cannot be combined with spec.port: change or remove one of the two`,
+		},
+		{name: "an unnamed Service port, which another manager may name", service: "{spec: {ports: [{port: 81}]}}"},
+		{name: "source ranges without a load balancer", service: "{spec: {loadBalancerSourceRanges: [192.0.2.0/24]}}"},
+		{
+			name:       "the same handler and another variable",
+			deployment: inContainer("livenessProbe: {httpGet: {scheme: HTTPS}}, env: [{name: B, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"),
+		},
 	} {
-		app := everyShortField()
-		app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
-		app.Spec.LivenessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(80)}}}
-		_, err := desired.Intents(childTypes, withPartials(t, app, c.deployment, c.service))
-		if (err == nil) != (c.problem == "") || err != nil && err.Error() != c.problem {
-			t.Errorf("%s%s: got %v, want %s", c.deployment, c.service, err, c.problem)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			app := everyShortField()
+			app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
+			app.Spec.LivenessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(80)}}}
+			_, err := desired.Intents(childTypes, withPartials(t, app, c.deployment, c.service))
+			var got string
+			if err != nil {
+				got = err.Error()
+			}
+			if got != c.want {
+				t.Errorf("error of Intents:\ngot  %q\nwant %q", got, c.want)
+			}
+		})
 	}
 }
 
-// TestPartialObjectCannotSetReservedFields checks that a partial object cannot set a child's identity, status or other
-// reserved fields.
 func TestPartialObjectCannotSetReservedFields(t *testing.T) {
-	for _, manifest := range []string{
-		"{apiVersion: apps/v1}", "{kind: Deployment}", "{metadata: {name: a}}", "{metadata: {generateName: a}}", "{metadata: {namespace: a}}", "{metadata: {uid: a}}",
-		"{metadata: {ownerReferences: [{apiVersion: v1, kind: Pod, name: a, uid: a}]}}", "{metadata: {resourceVersion: '1'}}",
-		"{metadata: {managedFields: [{manager: a}]}}", "{metadata: {creationTimestamp: '2026-01-01T00:00:00Z'}}", "{metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}}",
-		"{metadata: {deletionGracePeriodSeconds: 1}}", "{metadata: {generation: 1}}", "{metadata: {selfLink: a}}", "{metadata: {finalizers: [example.com/a]}}",
-		"{metadata: {annotations: {application.mycompany.io/adopt: web}}}", "{metadata: {labels: {owner: a}}}",
-		"{status: {conditions: [{type: Available}]}}",
+	for name, manifest := range map[string]string{
+		"apiVersion":                 "{apiVersion: apps/v1}",
+		"kind":                       "{kind: Deployment}",
+		"name":                       "{metadata: {name: a}}",
+		"generateName":               "{metadata: {generateName: a}}",
+		"namespace":                  "{metadata: {namespace: a}}",
+		"uid":                        "{metadata: {uid: a}}",
+		"ownerReferences":            "{metadata: {ownerReferences: [{apiVersion: v1, kind: Pod, name: a, uid: a}]}}",
+		"resourceVersion":            "{metadata: {resourceVersion: '1'}}",
+		"managedFields":              "{metadata: {managedFields: [{manager: a}]}}",
+		"creationTimestamp":          "{metadata: {creationTimestamp: '2026-01-01T00:00:00Z'}}",
+		"deletionTimestamp":          "{metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}}",
+		"deletionGracePeriodSeconds": "{metadata: {deletionGracePeriodSeconds: 1}}",
+		"generation":                 "{metadata: {generation: 1}}",
+		"selfLink":                   "{metadata: {selfLink: a}}",
+		"finalizers":                 "{metadata: {finalizers: [example.com/a]}}",
+		"consent annotation":         "{metadata: {annotations: {application.mycompany.io/adopt: web}}}",
+		"owner label":                "{metadata: {labels: {owner: a}}}",
+		"status":                     "{status: {conditions: [{type: Available}]}}",
 	} {
-		for _, app := range []*v1alpha1.Application{
-			withPartials(t, everyShortField(), manifest, ""), withPartials(t, everyShortField(), "", manifest),
+		for kind, app := range map[string]*v1alpha1.Application{
+			"Deployment": withPartials(t, everyShortField(), manifest, ""),
+			"Service":    withPartials(t, everyShortField(), "", manifest),
 		} {
-			problems := problemsOf(app)
-			// Expect the specific message for a reserved field, not the generic one for a field that is set twice.
-			if len(problems) != 1 || !strings.HasSuffix(problems[0].Error(), ": remove it") ||
-				strings.Contains(problems[0].Error(), "sets this field as well") {
-				t.Errorf("%s: got %v", manifest, problems)
-			}
+			t.Run(name+" of the "+kind, func(t *testing.T) {
+				problems := problemMessages(app)
+				if len(problems) != 1 {
+					t.Fatalf("got problems %q, want one", problems)
+				}
+				if want := ": remove it"; !strings.HasSuffix(problems[0], want) {
+					t.Errorf("got problem %q, want one that ends with %q", problems[0], want)
+				}
+				if strings.Contains(problems[0], "sets this field as well") {
+					t.Errorf("got problem %q, want the message for a reserved field, not for a field that is set twice", problems[0])
+				}
+			})
 		}
 	}
 	for _, label := range []string{"app", "owner"} {
-		app := withPartials(t, everyShortField(), "{spec: {template: {metadata: {labels: {"+label+": a}}}}}", "")
-		want := "spec.deployment.spec.template.metadata.labels." + label + ": the selector depends on this label's value: remove it, " +
-			"or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"
-		if problems := problemsOf(app); len(problems) != 1 || problems[0].Error() != want {
-			t.Errorf("got %v, want %s", problems, want)
-		}
+		t.Run("pod label "+label, func(t *testing.T) {
+			app := withPartials(t, everyShortField(), "{spec: {template: {metadata: {labels: {"+label+": a}}}}}", "")
+			want := "spec.deployment.spec.template.metadata.labels." + label + ": the selector depends on this label's value: remove it, " +
+				"or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"
+			expectOnlyProblem(t, app, want)
+		})
 	}
 }
 
-// TestPartialObjectMayRepeatFixedValueOfReservedField checks that a partial object may repeat the fixed value of a
-// reserved field, as a pasted live object does.
+// A pasted live object repeats these values.
 func TestPartialObjectMayRepeatFixedValueOfReservedField(t *testing.T) {
-	for _, c := range []struct{ deployment, problem string }{
-		{"{metadata: {labels: {owner: application-operator}}}", ""},
-		{"{spec: {selector: {matchLabels: {app: web, owner: application-operator}}, template: {metadata: {labels: {app: web}}}}}", ""},
-		{"{spec: {selector: {matchLabels: {app: other}}}}", "spec.deployment.spec.selector: the selector is set through the Application's spec.selector: remove it"},
+	for _, c := range []struct{ name, deployment, want string }{
+		{name: "the owner label", deployment: "{metadata: {labels: {owner: application-operator}}}"},
+		{
+			name:       "the default selector and a pod label",
+			deployment: "{spec: {selector: {matchLabels: {app: web, owner: application-operator}}, template: {metadata: {labels: {app: web}}}}}",
+		},
+		{
+			name:       "another selector",
+			deployment: "{spec: {selector: {matchLabels: {app: other}}}}",
+			want:       "spec.deployment.spec.selector: the selector is set through the Application's spec.selector: remove it",
+		},
 	} {
-		problem := ""
-		for _, err := range problemsOf(withPartials(t, everyShortField(), c.deployment, "")) {
-			problem += err.Error()
-		}
-		if problem != c.problem {
-			t.Errorf("%s: got %q, want %q", c.deployment, problem, c.problem)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			expectOnlyProblem(t, withPartials(t, everyShortField(), c.deployment, ""), c.want)
+		})
 	}
 }
 
-// TestFieldsThatTheAPIServerIgnoresAreRejected checks that fields that the API server would drop or overwrite are
-// rejected. The operator would otherwise apply them again in every reconcile.
+// The API server would drop or overwrite these fields, so the operator would apply them again in every reconcile.
 func TestFieldsThatTheAPIServerIgnoresAreRejected(t *testing.T) {
 	const (
 		template = "spec.deployment.spec.template."
 		account  = template + "spec.serviceAccount: it is a deprecated alias of serviceAccountName, which has a different value and takes precedence: remove it"
 		affinity = "spec.service.spec.sessionAffinityConfig: it has an effect only with sessionAffinity ClientIP: set that as well, or remove it"
 	)
-	for _, c := range []struct{ deployment, service, problem string }{
-		{inPod("serviceAccount: a"), "", ""},
-		{inPod("serviceAccount: a, serviceAccountName: a"), "", ""},
-		{inPod("serviceAccount: a, serviceAccountName: b"), "", account},
-		{inPod("serviceAccount: null, serviceAccountName: b"), "", ""},
-		{inPod("imagePullSecrets: [{name: ''}]"), "", template + "spec.imagePullSecrets[0]: name is empty: each entry of this list needs one"},
-		{"", "{spec: {sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}}", affinity},
-		{"", "{spec: {sessionAffinity: None, sessionAffinityConfig: {}}}", affinity},
-		{"", "{spec: {sessionAffinity: None, sessionAffinityConfig: null}}", ""},
-		{"", "{spec: {sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}}", ""},
-		{"", "{spec: {loadBalancerIP: 192.0.2.1}}", ""},
-		{"", "{spec: {externalName: a.example.com}}", ""},
-		{"", "{spec: {loadBalancerIP: '', externalName: ''}}", ""},
+	for _, c := range []struct{ name, deployment, service, want string }{
+		{name: "serviceAccount alone", deployment: inPod("serviceAccount: a")},
+		{name: "serviceAccount equals serviceAccountName", deployment: inPod("serviceAccount: a, serviceAccountName: a")},
+		{
+			name:       "serviceAccount differs from serviceAccountName",
+			deployment: inPod("serviceAccount: a, serviceAccountName: b"),
+			want:       account,
+		},
+		{name: "null serviceAccount", deployment: inPod("serviceAccount: null, serviceAccountName: b")},
+		{
+			name:       "pull secret without a name",
+			deployment: inPod("imagePullSecrets: [{name: ''}]"),
+			want:       template + "spec.imagePullSecrets[0]: name is empty: each entry of this list needs one",
+		},
+		{
+			name:    "affinity config without an affinity",
+			service: "{spec: {sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}}",
+			want:    affinity,
+		},
+		{
+			name:    "empty affinity config with None",
+			service: "{spec: {sessionAffinity: None, sessionAffinityConfig: {}}}",
+			want:    affinity,
+		},
+		{name: "null affinity config with None", service: "{spec: {sessionAffinity: None, sessionAffinityConfig: null}}"},
+		{
+			name:    "affinity config with ClientIP",
+			service: "{spec: {sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}}",
+		},
+		{name: "loadBalancerIP", service: "{spec: {loadBalancerIP: 192.0.2.1}}"},
+		{name: "externalName", service: "{spec: {externalName: a.example.com}}"},
+		{name: "empty loadBalancerIP and externalName", service: "{spec: {loadBalancerIP: '', externalName: ''}}"},
 	} {
-		var problem string
-		for _, err := range problemsOf(withPartials(t, everyShortField(), c.deployment, c.service)) {
-			problem += err.Error()
-		}
-		if problem != c.problem {
-			t.Errorf("%s%s: got %q, want %q", c.deployment, c.service, problem, c.problem)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			expectOnlyProblem(t, withPartials(t, everyShortField(), c.deployment, c.service), c.want)
+		})
 	}
 	for _, field := range []string{
-		"creationTimestamp: '2026-01-01T00:00:00.5Z'", "deletionGracePeriodSeconds: 1", "deletionTimestamp: '2026-01-01T00:00:00Z'", "generation: 1",
-		"managedFields: [{manager: a}]", "ownerReferences: [{apiVersion: v1, kind: Pod, name: a, uid: a}]", "resourceVersion: '1'", "selfLink: a", "uid: a",
+		"creationTimestamp: '2026-01-01T00:00:00.5Z'",
+		"deletionGracePeriodSeconds: 1",
+		"deletionTimestamp: '2026-01-01T00:00:00Z'",
+		"generation: 1",
+		"managedFields: [{manager: a}]",
+		"ownerReferences: [{apiVersion: v1, kind: Pod, name: a, uid: a}]",
+		"resourceVersion: '1'",
+		"selfLink: a",
+		"uid: a",
 	} {
 		name, _, _ := strings.Cut(field, ":")
-		want := template + "metadata." + name + ": the operator or Kubernetes sets it: remove it"
-		problems := problemsOf(withPartials(t, everyShortField(), "{spec: {template: {metadata: {"+field+"}}}}", ""))
-		if len(problems) != 1 || problems[0].Error() != want {
-			t.Errorf("got %v, want %s", problems, want)
-		}
+		t.Run(name+" of the pod template", func(t *testing.T) {
+			app := withPartials(t, everyShortField(), "{spec: {template: {metadata: {"+field+"}}}}", "")
+			expectOnlyProblem(t, app, template+"metadata."+name+": the operator or Kubernetes sets it: remove it")
+		})
 	}
-	dumped := withPartials(t, everyShortField(), "{metadata: {creationTimestamp: null}, spec: {template: {metadata: {creationTimestamp: null}}}}", "")
-	if problems := problemsOf(dumped); len(problems) > 0 {
-		t.Errorf("the null timestamps that kubectl writes are rejected: %v", problems)
-	}
+	t.Run("the null timestamps that kubectl writes", func(t *testing.T) {
+		const dumped = "{metadata: {creationTimestamp: null}, spec: {template: {metadata: {creationTimestamp: null}}}}"
+		expectOnlyProblem(t, withPartials(t, everyShortField(), dumped, ""), "")
+	})
 }
 
 func TestProblemsOfBothPartialsAreReported(t *testing.T) {
@@ -209,73 +298,79 @@ func TestProblemsOfBothPartialsAreReported(t *testing.T) {
 		"spec.deployment.status: it must be an object, not a number",
 		"spec.service: without spec.expose there is no Service: set spec.expose, or remove spec.service",
 	}
-	var got []string
-	for _, problem := range problemsOf(app) {
-		got = append(got, problem.Error())
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
+	if diff := cmp.Diff(want, problemMessages(app)); diff != "" {
 		t.Errorf("problems (-want +got):\n%s", diff)
 	}
+
 	children, err := desired.ForApplication(childTypes, app)
-	if !errors.As(err, new(*partial.InvalidError)) || children != nil {
-		t.Errorf("got %v, %v", children, err)
+	if !errors.As(err, new(*partial.InvalidError)) {
+		t.Errorf("got error %v of type %T, want a *partial.InvalidError", err, err)
+	}
+	if children != nil {
+		t.Errorf("got children %v beside the error, want nil", children)
 	}
 }
 
-// TestEmptyPartialObjectLeavesChildrenUnchanged checks that an absent or empty partial object leaves the generated
-// children unchanged.
 func TestEmptyPartialObjectLeavesChildrenUnchanged(t *testing.T) {
+	withoutContent := everyShortField()
+	withoutContent.Spec.Service = &runtime.RawExtension{}
 	for name, app := range map[string]*v1alpha1.Application{
 		"absent":          everyShortField(),
-		"empty":           withPartials(t, everyShortField(), "{}", "{ }"),
+		"empty":           withPartials(t, everyShortField(), "{}", "{}"),
 		"with only nulls": withPartials(t, everyShortField(), "{spec: null}", "{metadata: {labels: null}}"),
-		"with empty values": withPartials(t, everyShortField(), "{status: {}, metadata: {managedFields: [], uid: ''}, spec: {template: {spec: {containers: [{name: app, args: []}]}}}}",
+		"with empty values": withPartials(t, everyShortField(),
+			"{status: {}, metadata: {managedFields: [], uid: ''}, spec: {template: {spec: {containers: [{name: app, args: []}]}}}}",
 			"{status: {loadBalancer: {}}, spec: {type: ''}}"),
-		"RawExtension without content": func() *v1alpha1.Application {
-			app := everyShortField()
-			app.Spec.Service = &runtime.RawExtension{}
-			return app
-		}(),
+		"RawExtension without content": withoutContent,
 	} {
+		t.Run(name, func(t *testing.T) {
+			children, err := desired.ForApplication(childTypes, app)
+			if err != nil {
+				t.Fatalf("ForApplication: %v", err)
+			}
+			if diff := cmp.Diff(deploymentOf(t, app), sent(t, children.Deployment)); diff != "" {
+				t.Errorf("Deployment (-want +got):\n%s", diff)
+			}
+			if diff := cmp.Diff(serviceOf(t, app), sent(t, children.Service)); diff != "" {
+				t.Errorf("Service (-want +got):\n%s", diff)
+			}
+			expectOnlyProblem(t, app, "")
+		})
+	}
+
+	t.Run("without spec.expose", func(t *testing.T) {
+		app := everyShortField()
+		app.Spec.Expose = ""
 		children, err := desired.ForApplication(childTypes, app)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("ForApplication: %v", err)
 		}
-		if diff := cmp.Diff(deploymentOf(t, app), sent(t, children.Deployment)); diff != "" {
-			t.Errorf("%s: Deployment (-want +got):\n%s", name, diff)
+		// Callers would take a typed nil for a desired Service.
+		if children.Service != nil {
+			t.Errorf("got Service %#v, want an untyped nil", children.Service)
 		}
-		if diff := cmp.Diff(serviceOf(t, app), sent(t, children.Service)); diff != "" {
-			t.Errorf("%s: Service (-want +got):\n%s", name, diff)
-		}
-		if problems := problemsOf(app); len(problems) > 0 {
-			t.Errorf("%s: problems %v", name, problems)
-		}
-	}
-	app := everyShortField()
-	app.Spec.Expose = ""
-	children, err := desired.ForApplication(childTypes, app)
-	// Children.Service must be an untyped nil, because callers would take a typed nil for a desired Service.
-	if err != nil || children.Service != nil {
-		t.Errorf("without spec.expose: got %v, %v, want no Service", children, err)
-	}
+	})
 }
 
 func TestPartialObjectsAreMergedIntoChildren(t *testing.T) {
 	app := withPartials(t, everyShortField(),
-		"{spec: {template: {spec: {containers: [{name: app, livenessProbe: {periodSeconds: 5}, resources: {limits: {memory: 1Gi}}}]}}}}", "{spec: {ports: [{name: more, port: 9090}]}}")
+		"{spec: {template: {spec: {containers: [{name: app, livenessProbe: {periodSeconds: 5}, resources: {limits: {memory: 1Gi}}}]}}}}",
+		"{spec: {ports: [{name: more, port: 9090}]}}")
 	children, err := desired.ForApplication(childTypes, app)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("ForApplication: %v", err)
 	}
 	container := descend(t, toJSONMap(t, children.Deployment), "spec", "template", "spec")["containers"].([]any)[0].(map[string]any)
-	if probe := descend(t, container, "livenessProbe"); len(probe) != 2 {
-		t.Errorf("probe %v", probe)
+	probe := slices.Sorted(maps.Keys(descend(t, container, "livenessProbe")))
+	if diff := cmp.Diff([]string{"periodSeconds", "tcpSocket"}, probe); diff != "" {
+		t.Errorf("fields of the liveness probe (-want +got):\n%s", diff)
 	}
-	if limits := descend(t, container, "resources", "limits"); len(limits) != 2 {
-		t.Errorf("limits %v", limits)
+	limits := slices.Sorted(maps.Keys(descend(t, container, "resources", "limits")))
+	if diff := cmp.Diff([]string{"cpu", "memory"}, limits); diff != "" {
+		t.Errorf("limited resources (-want +got):\n%s", diff)
 	}
 	if ports := descend(t, toJSONMap(t, children.Service), "spec")["ports"].([]any); len(ports) != 2 {
-		t.Errorf("ports %v", ports)
+		t.Errorf("got Service ports %v, want two: one from spec.port and one from spec.service", ports)
 	}
 }
 
@@ -291,4 +386,24 @@ func problemsOf(app *v1alpha1.Application) []error {
 		problems = append(problems, errors.New(problem.String()))
 	}
 	return problems
+}
+
+func problemMessages(app *v1alpha1.Application) []string {
+	var messages []string
+	for _, problem := range problemsOf(app) {
+		messages = append(messages, problem.Error())
+	}
+	return messages
+}
+
+// expectOnlyProblem checks that the spec has exactly one problem, or none if the message is empty.
+func expectOnlyProblem(t *testing.T, app *v1alpha1.Application, message string) {
+	t.Helper()
+	var want []string
+	if message != "" {
+		want = []string{message}
+	}
+	if diff := cmp.Diff(want, problemMessages(app)); diff != "" {
+		t.Errorf("problems (-want +got):\n%s", diff)
+	}
 }
