@@ -12,8 +12,6 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt checks that an Application may write only the objects that
-// it controls or may adopt.
 func TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt(t *testing.T) {
 	app := fixture.App()
 	controlledBy := func(apiVersion, kind, name string) func(*appsv1.Deployment) {
@@ -28,36 +26,87 @@ func TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt(t *testing.T) {
 		d.Spec.Selector = app.Selector()
 		d.Spec.Template.Spec.Containers = []corev1.Container{{Name: app.ContainerName()}}
 	}
+	type changes = []func(*appsv1.Deployment)
 	group := v1alpha1.SchemeGroupVersion.String()
 	for _, c := range []struct {
-		name    string
-		changes []func(*appsv1.Deployment)
-		want    Decision
-		reason  string
+		name       string
+		changes    changes
+		want       Decision
+		wantReason string // a part of the reason, if the Application must not write the object
 	}{
-		{"controlled by the Application", nil, Own, ""},
-		{"controlled by the Application and being deleted", []func(*appsv1.Deployment){deleting}, Wait, "is being deleted; a new one"},
-		{"no controller", []func(*appsv1.Deployment){unowned}, Leave, "annotate it with " + v1alpha1.AnnotationAdopt},
-		{"no controller and being deleted", []func(*appsv1.Deployment){unowned, deleting}, Wait, "does not belong to this Application"},
-		{"no controller, with consent", []func(*appsv1.Deployment){unowned, consenting}, Adopt, ""},
-		{"controlled by an earlier Application with the same name", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, app.Name)}, Wait, "earlier Application"},
-		{"controlled by another Application", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, "other")}, Leave, "controlled by Application other"},
-		{"controlled by an Application of another API group", []func(*appsv1.Deployment){controlledBy("example.com/v1", v1alpha1.Kind, app.Name)}, Leave, "is controlled by Application web"},
-		{"controlled by another kind", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name)}, Leave, "controlled by Backup"},
-		{"controlled by another kind, with consent", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name), consenting}, Leave, "cannot be adopted: it is already controlled by Backup"},
+		{name: "controlled by the Application", want: Own},
+		{
+			name:       "controlled by the Application and being deleted",
+			changes:    changes{deleting},
+			want:       Wait,
+			wantReason: "is being deleted; a new one",
+		},
+		{
+			name:       "no controller",
+			changes:    changes{unowned},
+			want:       Leave,
+			wantReason: "annotate it with " + v1alpha1.AnnotationAdopt,
+		},
+		{
+			name:       "no controller and being deleted",
+			changes:    changes{unowned, deleting},
+			want:       Wait,
+			wantReason: "does not belong to this Application",
+		},
+		{name: "no controller, with consent", changes: changes{unowned, consenting}, want: Adopt},
+		{
+			name:       "controlled by an earlier Application with the same name",
+			changes:    changes{controlledBy(group, v1alpha1.Kind, app.Name)},
+			want:       Wait,
+			wantReason: "earlier Application",
+		},
+		{
+			name:       "controlled by another Application",
+			changes:    changes{controlledBy(group, v1alpha1.Kind, "other")},
+			want:       Leave,
+			wantReason: "controlled by Application other",
+		},
+		{
+			name:       "controlled by an Application of another API group",
+			changes:    changes{controlledBy("example.com/v1", v1alpha1.Kind, app.Name)},
+			want:       Leave,
+			wantReason: "is controlled by Application web",
+		},
+		{
+			name:       "controlled by another kind",
+			changes:    changes{controlledBy(group, "Backup", app.Name)},
+			want:       Leave,
+			wantReason: "controlled by Backup",
+		},
+		{
+			name:       "controlled by another kind, with consent",
+			changes:    changes{controlledBy(group, "Backup", app.Name), consenting},
+			want:       Leave,
+			wantReason: "cannot be adopted: it is already controlled by Backup",
+		},
 	} {
-		verdict := Of(fixture.Deployment(append(c.changes, fits)...), app)
-		if verdict.Decision != c.want || verdict.MayTouch() != (c.reason == "") || !strings.Contains(verdict.Reason, c.reason) {
-			t.Errorf("%s: %+v", c.name, verdict)
+		t.Run(c.name, func(t *testing.T) {
+			verdict := Of(fixture.Deployment(append(c.changes, fits)...), app)
+			if verdict.Decision != c.want {
+				t.Errorf("got decision %s with reason %q, want %s", verdict.Decision, verdict.Reason, c.want)
+			}
+			if got, want := verdict.MayTouch(), c.wantReason == ""; got != want {
+				t.Errorf("MayTouch() = %t, want %t", got, want)
+			}
+			expectReasonContains(t, verdict, c.wantReason)
+		})
+	}
+
+	t.Run("a Service with consent", func(t *testing.T) {
+		service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationAdopt: app.Name}}}
+		verdict := Of(service, app)
+		if verdict.Decision != Adopt {
+			t.Errorf("got decision %s with reason %q, want %s", verdict.Decision, verdict.Reason, Adopt)
 		}
-	}
-	if service := (&corev1.Service{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationAdopt: app.Name}}}); Of(service, app).Decision != Adopt {
-		t.Errorf("a Service with consent is not adopted: %+v", Of(service, app))
-	}
+	})
 }
 
-// TestAdoptionRequiresMatchingSelectorAndContainerName checks that a Deployment with the consent annotation is adopted
-// only if the spec has its selector and container name. Otherwise the reason names every field that must be set.
+// The Deployment has the consent annotation. If the spec does not match it, the reason names every field that must be set.
 func TestAdoptionRequiresMatchingSelectorAndContainerName(t *testing.T) {
 	liveSelector := &metav1.LabelSelector{MatchLabels: map[string]string{"run": "catalog"}}
 	live := &appsv1.Deployment{
@@ -68,49 +117,68 @@ func TestAdoptionRequiresMatchingSelectorAndContainerName(t *testing.T) {
 	}
 	const (
 		selector  = `its selector is "run=catalog" but the Application's is`
+		advice    = "set spec.selector to the Deployment's selector"
 		container = `the Application's container "app" would be added to the existing containers ["proxy" "server"]: set spec.containerName`
 	)
 	for _, c := range []struct {
-		name string
-		spec v1alpha1.ApplicationSpec
-		want []string
+		name       string
+		spec       v1alpha1.ApplicationSpec
+		wantReason []string // the parts of the reason, or nil if the Deployment is adopted
+		wantJoined bool     // the reason has more than one objection
 	}{
-		{"selector and container name differ", v1alpha1.ApplicationSpec{}, []string{selector, "set spec.selector to the Deployment's selector", container}},
-		{"container name differs", v1alpha1.ApplicationSpec{Selector: liveSelector}, []string{container}},
-		{"selector differs from the default selector", v1alpha1.ApplicationSpec{ContainerName: "server"}, []string{selector, "set spec.selector to the Deployment's selector"}},
 		{
-			"selector differs from spec.selector",
-			v1alpha1.ApplicationSpec{ContainerName: "server", Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}},
-			[]string{selector, "set spec.selector to the Deployment's selector"},
+			name:       "selector and container name differ",
+			wantReason: []string{selector, advice, container},
+			wantJoined: true,
 		},
-		{"selector and container name match", v1alpha1.ApplicationSpec{ContainerName: "server", Selector: liveSelector}, nil},
+		{
+			name:       "container name differs",
+			spec:       v1alpha1.ApplicationSpec{Selector: liveSelector},
+			wantReason: []string{container},
+		},
+		{
+			name:       "selector differs from the default selector",
+			spec:       v1alpha1.ApplicationSpec{ContainerName: "server"},
+			wantReason: []string{selector, advice},
+		},
+		{
+			name:       "selector differs from spec.selector",
+			spec:       v1alpha1.ApplicationSpec{ContainerName: "server", Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}},
+			wantReason: []string{selector, advice},
+		},
+		{
+			name: "selector and container name match",
+			spec: v1alpha1.ApplicationSpec{ContainerName: "server", Selector: liveSelector},
+		},
 	} {
-		verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: c.spec})
-		if verdict.MayTouch() != (c.want == nil) {
-			t.Errorf("%s: %+v", c.name, verdict)
-		}
-		for _, part := range c.want {
-			if !strings.Contains(verdict.Reason, part) {
-				t.Errorf("%s: %q does not say %q", c.name, verdict.Reason, part)
+		t.Run(c.name, func(t *testing.T) {
+			verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: c.spec})
+			wantAdopted := len(c.wantReason) == 0
+			if got := verdict.MayTouch(); got != wantAdopted {
+				t.Errorf("MayTouch() of %+v = %t, want %t", verdict, got, wantAdopted)
 			}
-		}
-		if c.want == nil && verdict.Reason != "" || len(c.want) > 0 && strings.Contains(verdict.Reason, "; and ") != (len(c.want) == 3) {
-			t.Errorf("%s: %q", c.name, verdict.Reason)
-		}
+			if wantAdopted && verdict.Reason != "" {
+				t.Errorf("got reason %q, want none", verdict.Reason)
+			}
+			expectReasonContains(t, verdict, c.wantReason...)
+			if got := strings.Contains(verdict.Reason, "; and "); got != c.wantJoined {
+				t.Errorf("reason %q joins objections: got %t, want %t", verdict.Reason, got, c.wantJoined)
+			}
+		})
 	}
 }
 
-// TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels checks that the verdict does not advise copying a selector
-// without matchLabels, which an Application cannot have.
+// An Application cannot have a selector without matchLabels.
 func TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels(t *testing.T) {
 	live := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "run", Operator: metav1.LabelSelectorOpExists}},
 	}}}
 	verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}})
-	if verdict.MayTouch() || strings.Contains(verdict.Reason, "set spec.selector") ||
-		!strings.Contains(verdict.Reason, `cannot be adopted: its selector "run" has no matchLabels`) {
-		t.Errorf("%+v", verdict)
+	if verdict.MayTouch() {
+		t.Errorf("MayTouch() of %+v = true, want false", verdict)
 	}
+	expectReasonContains(t, verdict, `cannot be adopted: its selector "run" has no matchLabels`)
+	expectReasonOmits(t, verdict, "set spec.selector")
 }
 
 func TestVerdictBeginsWithTheStepsOfAnAdoptionAndSuggestsNoDeletion(t *testing.T) {
@@ -123,7 +191,7 @@ func TestVerdictBeginsWithTheStepsOfAnAdoptionAndSuggestsNoDeletion(t *testing.T
 		`spec.containerName to the one of ["proxy" "server"] that runs spec.image, and annotate the Deployment with application.mycompany.io/adopt=web. ` +
 		"Otherwise give the Application another name"
 	if got := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}}).Reason; got != want {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("reason:\ngot  %q\nwant %q", got, want)
 	}
 }
 
@@ -151,10 +219,29 @@ func TestVerdictNamesThePortNameThatKeepsThePods(t *testing.T) {
 			if c.hasConsent {
 				live.Annotations = map[string]string{v1alpha1.AnnotationAdopt: "web"}
 			}
-			got := Of(live, app).Reason
-			if !strings.Contains(got, c.want) || strings.Contains(got, "portName") != (c.want != "") {
-				t.Errorf("got %q, want %q", got, c.want)
+
+			verdict := Of(live, app)
+			if c.want == "" {
+				expectReasonOmits(t, verdict, "portName")
+				return
 			}
+			expectReasonContains(t, verdict, c.want)
 		})
+	}
+}
+
+func expectReasonContains(t *testing.T, verdict Verdict, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(verdict.Reason, part) {
+			t.Errorf("got reason %q, want one with %q", verdict.Reason, part)
+		}
+	}
+}
+
+func expectReasonOmits(t *testing.T, verdict Verdict, part string) {
+	t.Helper()
+	if strings.Contains(verdict.Reason, part) {
+		t.Errorf("got reason %q, want one without %q", verdict.Reason, part)
 	}
 }
