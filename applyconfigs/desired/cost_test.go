@@ -259,8 +259,14 @@ func TestMemoryIsLinearInSpecSize(t *testing.T) {
 					t.Errorf("a spec of four times the size takes %.1f times the memory", total/before)
 				}
 				before = total
-				if err != nil && (len(err.Error()) > 5000 || strings.Count(err.Error(), "\n") > 0) {
-					t.Errorf("the error has %d bytes", len(err.Error()))
+				if err == nil {
+					continue
+				}
+				if got := len(err.Error()); got > 5000 {
+					t.Errorf("size %d: the error has %d bytes, want at most 5000", size, got)
+				}
+				if strings.Contains(err.Error(), "\n") {
+					t.Errorf("size %d: got error %.200q, want a single line", size, err)
 				}
 			}
 		})

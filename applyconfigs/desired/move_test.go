@@ -64,7 +64,7 @@ func TestMovingAnEmptyValueToThePartialObjectLeavesTheChildUnchanged(t *testing.
 		name, manifest, _ := strings.Cut(spec, ": ")
 		var value any
 		if err := yaml.Unmarshal([]byte(manifest), &value); err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", spec, err)
 		}
 		checkMove(t, schema, fields[slices.IndexFunc(fields, func(f desired.ShortField) bool { return f.Name == name })], value)
 	}
@@ -87,7 +87,7 @@ func checkMove(t *testing.T, schema *structuralschema.Structural, field desired.
 		}
 		intents, err := desired.Build(childTypes, stored(t, schema, spec))
 		if err != nil {
-			t.Errorf("%s: %s: %v", field.Name, written, err)
+			t.Errorf("%s: Build rejects the spec %v: %v", field.Name, spec, err)
 			return
 		}
 		applied[i] = intents[child].Object().Object

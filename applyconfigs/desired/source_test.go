@@ -149,8 +149,15 @@ func TestEveryChildFieldComesFromSpecOrIsDerived(t *testing.T) {
 				}
 				return
 			case !source.Copied:
-				if !slices.Contains([]string{".spec.port", ".spec.additionalPorts[0].port"}, source.Path.String()) || source.Settable || source.Removable {
-					t.Errorf("%s: %s is made from %+v", kind, path, source)
+				ports := []string{".spec.port", ".spec.additionalPorts[0].port"}
+				if !slices.Contains(ports, source.Path.String()) {
+					t.Errorf("%s: %s is made from %s, want one of %q", kind, path, source.Path, ports)
+				}
+				if source.Settable {
+					t.Errorf("%s: the source of %s is Settable, although its value is not copied", kind, path)
+				}
+				if source.Removable {
+					t.Errorf("%s: the source of %s is Removable, although its value is not copied", kind, path)
 				}
 				return
 			}

@@ -154,8 +154,11 @@ func FuzzParse(f *testing.F) {
 			entries = []metav1.ManagedFieldsEntry{entry("raw", updated, "", string(data))}
 		}
 		managed, err := Parse(entries)
-		if len(managed) > len(entries) || (err != nil && len(managed) == len(entries)) {
-			t.Fatalf("%d of %d entries, error is %v", len(managed), len(entries), err)
+		if len(managed) > len(entries) {
+			t.Fatalf("Parse returned %d entries, want at most %d", len(managed), len(entries))
+		}
+		if err != nil && len(managed) == len(entries) {
+			t.Fatalf("Parse returned all %d entries beside the error %q, want it to drop the invalid ones", len(entries), err)
 		}
 		slices.Reverse(entries)
 		reversed, _ := Parse(entries)

@@ -17,7 +17,15 @@ func TestMergeReturnsMergedObjectOrConflicts(t *testing.T) {
 		wantEqual(t, "paused after "+config, merged.Value(fixture.Path(".spec.paused")), want)
 		wantEqual(t, "replicas after "+config, fmt.Sprint(merged.Value(fixture.Path(".spec.replicas"))), "2")
 	}
-	if merged, conflicts, err := newTestIntent(t, "spec: {replicas: 3}").Merge(live); merged != nil || len(conflicts) != 1 || err != nil {
-		t.Errorf("a conflicting apply returned %v, %v, %v", merged, conflicts, err)
+
+	merged, conflicts, err := newTestIntent(t, "spec: {replicas: 3}").Merge(live)
+	if err != nil {
+		t.Fatalf("conflicting apply: %v", err)
+	}
+	if merged != nil {
+		t.Errorf("conflicting apply: got the merged object %v, want nil", merged)
+	}
+	if len(conflicts) != 1 {
+		t.Errorf("conflicting apply: got conflicts %v, want one", conflicts)
 	}
 }

@@ -56,7 +56,11 @@ func TestOwnedFieldConflictsEvenIfLiveObjectLacksIt(t *testing.T) {
 		d.ManagedFields = append(d.ManagedFields, entry("other", applied, "", `{"f:spec":{"f:minReadySeconds":{},"f:paused":{}}}`))
 	})
 	conflicts, err := newTestIntent(t, "spec: {paused: true}").Conflicts(live)
-	if err != nil || len(conflicts) != 1 || conflicts[0].Field != ".spec.paused" {
-		t.Errorf("conflicts %v, error %v", conflicts, err)
+	if err != nil {
+		t.Fatalf("Conflicts: %v", err)
 	}
+	if len(conflicts) != 1 {
+		t.Fatalf("got conflicts %v, want one", conflicts)
+	}
+	wantEqual(t, "conflicting field", conflicts[0].Field, ".spec.paused")
 }

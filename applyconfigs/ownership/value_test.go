@@ -64,7 +64,11 @@ spec:
 			wantEqual(t, path+": is live, "+form, exists, want.live != nil)
 		}
 	}
-	if value, exists, err := intent.LiveValue((*appsv1.Deployment)(nil), fieldpath.MakePathOrDie("spec", "replicas")); value != nil || exists || err != nil {
-		t.Errorf("LiveValue of a nil object = %v, %v, %v", value, exists, err)
+
+	value, exists, err := intent.LiveValue((*appsv1.Deployment)(nil), fieldpath.MakePathOrDie("spec", "replicas"))
+	if err != nil {
+		t.Fatalf("LiveValue of a nil object: %v", err)
 	}
+	wantEqual(t, "nil object: live", value, nil)
+	wantEqual(t, "nil object: is live", exists, false)
 }

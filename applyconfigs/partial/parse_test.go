@@ -187,7 +187,7 @@ func FuzzParse(f *testing.F) {
 	} {
 		raw, err := yaml.YAMLToJSON([]byte(manifest))
 		if err != nil {
-			f.Fatal(err)
+			f.Fatalf("seed %s: %v", manifest, err)
 		}
 		f.Add(raw)
 	}
@@ -227,8 +227,14 @@ func FuzzParse(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if overlap.Empty() && (merged.GetLabels()["base"] != "x" || !strings.Contains(string(encoded), `"image":"web"`)) {
-			t.Errorf("the merge lost a field of the base: %s", encoded)
+		if !overlap.Empty() {
+			return
+		}
+		if got, want := merged.GetLabels()["base"], "x"; got != want {
+			t.Errorf("the label of the base is %q after the merge, want %q", got, want)
+		}
+		if want := `"image":"web"`; !strings.Contains(string(encoded), want) {
+			t.Errorf("the merge gives %s, want it to keep %s of the base", encoded, want)
 		}
 	})
 }

@@ -64,8 +64,14 @@ func TestForTranslatesThePolicyAndPinsEveryStepButACreation(t *testing.T) {
 		for _, step := range plan.Steps {
 			pinned = append(pinned, step.Pinned)
 		}
-		if !slices.Equal(pinned, row.pinned) || len(plan.Conflicts) != row.conflicts || plan.Blocked != (len(pinned) == 0) {
-			t.Errorf("%s: pinned %v, conflicts %v, blocked %t", row.name, pinned, plan.Conflicts, plan.Blocked)
+		if !slices.Equal(pinned, row.pinned) {
+			t.Errorf("%s: Pinned of the steps = %v, want %v", row.name, pinned, row.pinned)
+		}
+		if len(plan.Conflicts) != row.conflicts {
+			t.Errorf("%s: got conflicts %v, want %d", row.name, plan.Conflicts, row.conflicts)
+		}
+		if want := len(row.pinned) == 0; plan.Blocked != want {
+			t.Errorf("%s: Blocked = %t, want %t", row.name, plan.Blocked, want)
 		}
 	}
 }

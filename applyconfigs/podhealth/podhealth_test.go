@@ -46,7 +46,16 @@ func TestFailingProbeIsReportedAfterPodState(t *testing.T) {
 		{Name: "app", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}},
 	}}}
 	got := Inspect(pod, time.Time{})
-	if len(got) != 2 || got[0].Reason != "Running" || !got[1].Failing || !strings.Contains(got[1].Summary, "container app runs, but fails its readiness") {
-		t.Errorf("got %+v", got)
+	if len(got) != 2 {
+		t.Fatalf("got %+v, want two results: the state of the pod, then the probe", got)
+	}
+	if want := "Running"; got[0].Reason != want {
+		t.Errorf("pod: got reason %q, want %q", got[0].Reason, want)
+	}
+	if !got[1].Failing {
+		t.Error("probe: Failing = false, want true")
+	}
+	if want := "container app runs, but fails its readiness"; !strings.Contains(got[1].Summary, want) {
+		t.Errorf("probe: got summary %q, want one with %q", got[1].Summary, want)
 	}
 }

@@ -51,9 +51,14 @@ func TestOnlyAPodsOwnProgramMakesItFailOrLoseItsReadiness(t *testing.T) {
 		if c.edit != nil {
 			c.edit(pod)
 		}
-		failing, unready, disrupted := IsFailing(pod, now), !UnreadySince(pod).IsZero(), IsDisrupted(pod)
-		if failing != c.failing || unready != c.unready || disrupted != c.disrupted {
-			t.Errorf("%s: failing: %t, unready after having been ready: %t, disrupted: %t", name, failing, unready, disrupted)
+		if got := IsFailing(pod, now); got != c.failing {
+			t.Errorf("%s: IsFailing = %t, want %t", name, got, c.failing)
+		}
+		if got := !UnreadySince(pod).IsZero(); got != c.unready {
+			t.Errorf("%s: unready after having been ready = %t, want %t", name, got, c.unready)
+		}
+		if got := IsDisrupted(pod); got != c.disrupted {
+			t.Errorf("%s: IsDisrupted = %t, want %t", name, got, c.disrupted)
 		}
 	}
 }

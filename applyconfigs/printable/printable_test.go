@@ -37,9 +37,18 @@ func TestLongTextIsTruncatedAtACharacterBoundary(t *testing.T) {
 	for limit := 3; limit < 60; limit++ {
 		text := strings.Repeat("aä日😀", 6)
 		got := Bound(text, limit)
-		if len(got) > limit || !utf8.ValidString(got) || !strings.HasSuffix(got, "…") ||
-			!strings.HasPrefix(text, strings.TrimSuffix(got, "…")) || len(got) < limit-3 {
-			t.Errorf("at %d: %q", limit, got)
+		if len(got) < limit-3 || len(got) > limit {
+			t.Errorf("limit %d: %q has %d bytes, want %d to %d", limit, got, len(got), limit-3, limit)
+		}
+		if !utf8.ValidString(got) {
+			t.Errorf("limit %d: got %q, want valid UTF-8", limit, got)
+		}
+		kept, hasEllipsis := strings.CutSuffix(got, "…")
+		if !hasEllipsis {
+			t.Errorf("limit %d: got %q, want an ellipsis at its end", limit, got)
+		}
+		if !strings.HasPrefix(text, kept) {
+			t.Errorf("limit %d: kept %q, want a prefix of %q", limit, kept, text)
 		}
 	}
 	if got := Bound("abc", 3); got != "abc" {

@@ -65,8 +65,14 @@ func TestOnlyServiceUpdateWaitsForUnreadDeployment(t *testing.T) {
 	} {
 		service := &Child{Live: c.service, Steps: make([]*ownership.Intent, 1)}
 		got, err := Check(desired.ServiceID, map[desired.ID]*Child{desired.DeploymentID: c.deployment, desired.ServiceID: service})
-		if err != nil || got != c.want || service.Stuck != (c.want == Wait) {
-			t.Errorf("%s: verdict %d, stuck %t, %v", c.name, got, service.Stuck, err)
+		if err != nil {
+			t.Errorf("%s: Check: %v", c.name, err)
+		}
+		if got != c.want {
+			t.Errorf("%s: got verdict %d, want %d", c.name, got, c.want)
+		}
+		if want := c.want == Wait; service.Stuck != want {
+			t.Errorf("%s: Stuck of the Service = %t, want %t", c.name, service.Stuck, want)
 		}
 	}
 }

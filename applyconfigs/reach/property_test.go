@@ -52,8 +52,14 @@ func TestEveryPortKeepsEndpoints(t *testing.T) {
 				m.reconcile()
 			}
 		}
-		if writes := m.reconcile(); writes > 0 || m.isBridged || len(m.pods) != m.state.Replicas {
-			t.Fatalf("%s: the last release did not finish: %d writes, bridged %t, %d pods", m.context, writes, m.isBridged, len(m.pods))
+		if writes := m.reconcile(); writes > 0 {
+			t.Fatalf("%s: got %d writes after the last release, want none", m.context, writes)
+		}
+		if m.isBridged {
+			t.Fatalf("%s: the bridge remains after the last release", m.context)
+		}
+		if len(m.pods) != m.state.Replicas {
+			t.Fatalf("%s: got %d pods after the last release, want %d", m.context, len(m.pods), m.state.Replicas)
 		}
 		bridged, postponed = bridged+m.bridged, postponed+m.postponed
 	}

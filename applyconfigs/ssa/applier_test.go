@@ -53,11 +53,16 @@ func TestApplyRejectsALiveObjectThatIsNotTheDesiredOne(t *testing.T) {
 }
 
 func TestApplyRejectsALiveObjectOfAnotherGoType(t *testing.T) {
-	for _, live := range []*appsv1.ReplicaSet{{}, {ObjectMeta: liveDeployment().ObjectMeta, Spec: appsv1.ReplicaSetSpec{Replicas: new(int32(2))}}} {
-		result, err := (&ssa.Applier{FieldManager: fieldManager}).Apply(t.Context(), desiredDeployment(), live, ssa.Options{})
-		if err == nil || !strings.Contains(err.Error(), "Kind=ReplicaSet") {
-			t.Errorf("got action %q and error %v, want an error about the kind", result.Action, err)
-		}
+	for name, live := range map[string]*appsv1.ReplicaSet{
+		"empty":                   {},
+		"with the desired fields": {ObjectMeta: liveDeployment().ObjectMeta, Spec: appsv1.ReplicaSetSpec{Replicas: new(int32(2))}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			result, err := (&ssa.Applier{FieldManager: fieldManager}).Apply(t.Context(), desiredDeployment(), live, ssa.Options{})
+			if err == nil || !strings.Contains(err.Error(), "Kind=ReplicaSet") {
+				t.Errorf("got action %q and error %v, want an error about the kind", result.Action, err)
+			}
+		})
 	}
 }
 

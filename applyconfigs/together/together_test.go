@@ -252,8 +252,15 @@ func (p *pass) run() (waits texts, dryRuns []desired.ID) {
 func (p *pass) check(c *together.Child) (wait string, toDryRun []desired.ID) {
 	before := *c
 	wait, toDryRun, err := together.Check(p.app, c.Row.ID, p.children)
-	if p.must(err); c.Stuck != before.Stuck || len(c.Steps) != len(before.Steps) || c.Reason != "" {
-		p.t.Errorf("Check has modified the %s", c.Row.ID)
+	p.must(err)
+	if c.Stuck != before.Stuck {
+		p.t.Errorf("%s: Stuck = %t after Check, want it to stay %t", c.Row.ID, c.Stuck, before.Stuck)
+	}
+	if len(c.Steps) != len(before.Steps) {
+		p.t.Errorf("%s: got %d steps after Check, want the %d from before", c.Row.ID, len(c.Steps), len(before.Steps))
+	}
+	if c.Reason != "" {
+		p.t.Errorf("%s: got reason %q after Check, want none", c.Row.ID, c.Reason)
 	}
 	return wait, toDryRun
 }

@@ -74,9 +74,11 @@ func TestOpenObjectsDoNotListOnlySomeProperties(t *testing.T) {
 	all := []string{"metadata", "spec"} // the only fields that users may set in a partial object
 	var walk func(path string, schema *structuralschema.Structural)
 	walk = func(path string, schema *structuralschema.Structural) {
-		if names := slices.Sorted(maps.Keys(schema.Properties)); schema.Type == "object" && schema.XPreserveUnknownFields &&
-			len(names) > 0 && !slices.Equal(names, all) {
-			t.Errorf("%s lists some of its properties, but also allows others", path)
+		names := slices.Sorted(maps.Keys(schema.Properties))
+		isOpen := schema.Type == "object" && schema.XPreserveUnknownFields
+		listsOnlySome := len(names) > 0 && !slices.Equal(names, all)
+		if isOpen && listsOnlySome {
+			t.Errorf("%s allows unknown properties and lists %q, want it to list none or %q", path, names, all)
 		}
 		if schema.Type == "" {
 			return

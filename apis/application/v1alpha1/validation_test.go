@@ -88,21 +88,33 @@ func parse(t *testing.T, name, spec string) map[string]any {
 func TestSelectorIsImmutableWhileTheDeploymentExists(t *testing.T) {
 	const absent, one, other = "{image: a}", "{image: a, selector: {matchLabels: {app: a}}}", "{image: a, selector: {matchLabels: {app: b}}}"
 	c := readCRD(t)
-	for _, change := range []struct {
+	const immutable = "spec.selector cannot be set, changed or removed"
+	for name, change := range map[string]struct {
 		before, after string
-		allowed       bool
-	}{{absent, one, false}, {one, one, true}, {one, other, false}, {one, absent, false}, {absent, absent, true}} {
-		for _, exists := range []bool{true, false} {
-			before := parse(t, "web", change.before)
-			if exists {
-				before["status"] = map[string]any{"deploymentStatus": map[string]any{"replicas": int64(1)}}
+		wantRejected  bool
+	}{
+		"set":          {before: absent, after: one, wantRejected: true},
+		"changed":      {before: one, after: other, wantRejected: true},
+		"removed":      {before: one, after: absent, wantRejected: true},
+		"unchanged":    {before: one, after: one},
+		"still absent": {before: absent, after: absent},
+	} {
+		t.Run(name, func(t *testing.T) {
+			before, after := parse(t, "web", change.before), parse(t, "web", change.after)
+			ruleErrors, _ := c.rules.Validate(t.Context(), nil, c.structural, after, before, celconfig.RuntimeCELCostBudget)
+			if len(ruleErrors) > 0 {
+				t.Errorf("without a Deployment: got errors %v, want none", ruleErrors)
 			}
-			ruleErrors, _ := c.rules.Validate(t.Context(), nil, c.structural, parse(t, "web", change.after), before, celconfig.RuntimeCELCostBudget)
-			if allowed := len(ruleErrors) == 0; allowed != (change.allowed || !exists) ||
-				!allowed && !strings.Contains(ruleErrors[0].Error(), "spec.selector cannot be set, changed or removed") {
-				t.Errorf("%s -> %s, with a Deployment: %t: %v", change.before, change.after, exists, ruleErrors)
+
+			before["status"] = map[string]any{"deploymentStatus": map[string]any{"replicas": int64(1)}}
+			ruleErrors, _ = c.rules.Validate(t.Context(), nil, c.structural, after, before, celconfig.RuntimeCELCostBudget)
+			if rejected := len(ruleErrors) > 0; rejected != change.wantRejected {
+				t.Fatalf("with a Deployment: rejected = %t, want %t; errors: %v", rejected, change.wantRejected, ruleErrors)
 			}
-		}
+			if change.wantRejected && !strings.Contains(ruleErrors[0].Error(), immutable) {
+				t.Errorf("with a Deployment: got error %q, want one with %q", ruleErrors[0], immutable)
+			}
+		})
 	}
 }
 
@@ -163,8 +175,15 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 	for _, bad := range cases {
 		got := c.validate(t, "web", "{image: registry.example/web:1, "+bad.spec+"}")
 		// One mistake must cause one message. A second would be about a valid field, or about a rule that cannot be evaluated.
-		if len(got) != 1 || !strings.Contains(got[0], bad.message) || strings.Contains(got[0], "evaluating rule") {
-			t.Errorf("%.200s:\ngot  %q\nwant %q", bad.spec, got, bad.message)
+		if len(got) != 1 {
+			t.Errorf("%.200s:\ngot %d messages %q\nwant one with %q", bad.spec, len(got), got, bad.message)
+			continue
+		}
+		if !strings.Contains(got[0], bad.message) {
+			t.Errorf("%.200s:\ngot  %q\nwant %q", bad.spec, got[0], bad.message)
+		}
+		if strings.Contains(got[0], "evaluating rule") {
+			t.Errorf("%.200s: a rule cannot be evaluated: %s", bad.spec, got[0])
 		}
 	}
 }

@@ -209,8 +209,11 @@ func TestUnownedIncompatibleFieldsAreClaimedForRemoval(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if len(planned.Conflicts) > 0 || c.desired == "" && len(planned.Steps) != 2 {
-				t.Errorf("conflicts %q, steps %q", formatExclusions(planned), steps(planned))
+			if len(planned.Conflicts) > 0 {
+				t.Errorf("got conflicts %q, want none", formatExclusions(planned))
+			}
+			if c.desired == "" && len(planned.Steps) != 2 {
+				t.Errorf("got steps %q, want two: the claim and the apply", steps(planned))
 			}
 		})
 	}
@@ -249,8 +252,11 @@ func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if formatExclusions(planned) != c.conflicts || c.conflicts == "" && steps(planned) != "operator" {
-			t.Errorf("%+v: conflicts %q, steps %q", c, formatExclusions(planned), steps(planned))
+		if got := formatExclusions(planned); got != c.conflicts {
+			t.Errorf("ours {%s}, theirs {%s}: got conflicts %q, want %q", c.ours, c.theirs, got, c.conflicts)
+		}
+		if got, want := steps(planned), "operator"; c.conflicts == "" && got != want {
+			t.Errorf("ours {%s}, theirs {%s}: got steps %q, want %q", c.ours, c.theirs, got, want)
 		}
 	}
 }

@@ -114,8 +114,8 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			s.must(nil, s.apply(v1alpha1.FieldManager, rolling, false))
 			s.edit("ops", "{strategy: {type: Recreate, rollingUpdate: null}}")
 			planned := s.plan(intent, v1alpha1.ConflictYield)
-			if len(planned.Conflicts) != 1 || planned.Conflicts[0].Field != strategyType || planned.Conflicts[0].Manager != "ops" {
-				t.Errorf("conflicts are %v", planned.Conflicts)
+			if got, want := conflicts(planned), strategyType+"=ops"; got != want {
+				t.Errorf("got conflicts %q, want %q", got, want)
 			}
 			s.send(planned.Steps...)
 			s.expectStrategy("Recreate")
@@ -141,8 +141,14 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			desired := "{strategy: {type: Recreate}, " + image2 + "}"
 
 			planned := s.plan(desired, v1alpha1.ConflictAbort)
-			if got := conflicts(planned); !planned.Blocked || len(planned.Steps) > 0 || got != surge+"=ops" {
-				t.Errorf("under Abort: blocked %t, steps %q, conflicts %q", planned.Blocked, steps(planned), got)
+			if !planned.Blocked {
+				t.Error("under Abort: Blocked = false, want true")
+			}
+			if len(planned.Steps) > 0 {
+				t.Errorf("under Abort: got steps %q, want none", steps(planned))
+			}
+			if got, want := conflicts(planned), surge+"=ops"; got != want {
+				t.Errorf("under Abort: got conflicts %q, want %q", got, want)
 			}
 			planned = s.plan(desired, v1alpha1.ConflictYield)
 			if got := conflicts(planned); planned.Blocked || got != surge+"=ops" {
