@@ -73,12 +73,22 @@ func TestLogMarksTruncatedLists(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, key := range []string{"changed", "claimed", "released"} {
-		if list := line[key].([]any); len(list) < 10 || list[0] != path || list[len(list)-1] != "…" {
-			t.Errorf("%s: %q", key, list)
+		list := line[key].([]any)
+		if len(list) < 10 {
+			t.Fatalf("%s: got the items %q, want at least 10", key, list)
+		}
+		if list[0] != path {
+			t.Errorf("%s: the first item is %q, want %q", key, list[0], path)
+		}
+		if got, want := list[len(list)-1], "…"; got != want {
+			t.Errorf("%s: the last item is %q, want %q", key, got, want)
 		}
 	}
-	if few, none := line["few"].([]any), line["none"].([]any); len(few) != 2 || few[1] != path || len(none) != 0 {
-		t.Errorf("got %q and %q", few, none)
+	if got, want := line["few"].([]any), []any{path, path}; !slices.Equal(got, want) {
+		t.Errorf("the short list is logged as %q, want %q", got, want)
+	}
+	if got := line["none"].([]any); len(got) != 0 {
+		t.Errorf("the empty list is logged as %q, want no items", got)
 	}
 }
 

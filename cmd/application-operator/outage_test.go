@@ -50,14 +50,21 @@ func TestResumedWatchExpiresAfterOutageToForceARelist(t *testing.T) {
 				if response != nil {
 					_ = response.Body.Close()
 				}
-				if apierrors.IsResourceExpired(err) != c.expired || c.expired && net.IsProbableEOF(&url.Error{Err: err}) {
-					t.Errorf("got %v", err)
+				if got := apierrors.IsResourceExpired(err); got != c.expired {
+					t.Errorf("IsResourceExpired(%v) = %t, want %t", err, got, c.expired)
 				}
-				if err != nil && !c.expired && !errors.Is(err, reset) {
-					t.Errorf("got %v instead of the original error", err)
+				if c.expired && net.IsProbableEOF(&url.Error{Err: err}) {
+					t.Errorf("IsProbableEOF(%v) = true, want false for an expired watch", err)
 				}
-				if tries != c.tries || open != 0 {
-					t.Errorf("tried %d times, want %d; %d response bodies are left open", tries, c.tries, open)
+				isPassedOn := err != nil && !c.expired
+				if isPassedOn && !errors.Is(err, reset) {
+					t.Errorf("got the error %q, want the original error %q", err, reset)
+				}
+				if tries != c.tries {
+					t.Errorf("tried %d times, want %d", tries, c.tries)
+				}
+				if open != 0 {
+					t.Errorf("%d response bodies are left open, want 0", open)
 				}
 			})
 		})
