@@ -60,12 +60,12 @@ func TestCopiesOfAClientLoadEachSchemaOnce(t *testing.T) {
 				return apimanagedfields.NewDeducedTypeConverter(), nil
 			})
 			if err != nil {
-				t.Error(err)
+				t.Errorf("loading the schema in namespace %s: %v", namespace, err)
 			}
 		})
 	}
 	running.Wait()
 	if loads.Load() != 1 {
-		t.Errorf("the schema was loaded %d times", loads.Load())
+		t.Errorf("the schema was loaded %d times, want once", loads.Load())
 	}
 }

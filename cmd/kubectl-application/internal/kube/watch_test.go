@@ -102,8 +102,11 @@ func TestForbiddenWatchFallsBackToPollingWithBackoff(t *testing.T) {
 		calls := 0
 		c.AfterChanges(ctx, oneKind, func() { calls++ })
 		synctest.Wait()
-		if watches < 200 || watches > 250 || calls < watches-1 {
-			t.Errorf("%d watch requests and %d callbacks in an hour", watches, calls)
+		if watches < 200 || watches > 250 {
+			t.Errorf("got %d watch requests in an hour, want 200 to 250", watches)
+		}
+		if calls < watches-1 {
+			t.Errorf("got %d callbacks for %d watch requests, want at least %d", calls, watches, watches-1)
 		}
 	})
 }

@@ -92,8 +92,16 @@ func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if change := changes[0]; !change.IsEmpty() || len(change.Kept.Unresolved) != 1 || !(&claims.Plan{Changes: changes}).LeavesConflicts() {
-		t.Errorf("the conflict counts as ended: steps %v, left %v", change.Kept.Steps, change.Kept.Unresolved)
+	change := changes[0]
+	if !change.IsEmpty() {
+		t.Errorf("got a change with the steps %v, want an empty change", change.Kept.Steps)
+	}
+	if len(change.Kept.Unresolved) != 1 {
+		t.Errorf("got the unresolved fields %v, want exactly one", change.Kept.Unresolved)
+	}
+	plan := &claims.Plan{Changes: changes}
+	if !plan.LeavesConflicts() {
+		t.Error("LeavesConflicts() = false, want true")
 	}
 }
 
@@ -133,7 +141,11 @@ func TestPartlyDiscardedPatchFinishesTheJobAndThenFails(t *testing.T) {
 		sendErr = w.send(ctx, &patch{live: s.Application, edited: edited}, nil)
 		return sendErr
 	}}}})
-	if sendErr != nil || err == nil || !strings.Contains(err.Error(), "only a part of the change: .spec.replicas of application/web") {
-		t.Errorf("the patch returned %v, and the job %v", sendErr, err)
+	if sendErr != nil {
+		t.Errorf("the patch returned %q, want no error before the job has finished", sendErr)
+	}
+	const want = "only a part of the change: .spec.replicas of application/web"
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("Run returned %v, want an error with %q", err, want)
 	}
 }

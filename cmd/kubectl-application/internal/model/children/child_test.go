@@ -59,12 +59,18 @@ func TestChildExplainsWhyOperatorDoesNotWriteLiveObject(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := child.SkipReason(); (tc.want == "") != (got == "") || !strings.HasPrefix(got, tc.want) {
-			t.Errorf("%s: %q", name, got)
+			t.Errorf("%s: got the skip reason %q, want %q", name, got, tc.want)
 		}
 	}
 	absent, err := New(app, appobject.Service, nil)
-	if err != nil || absent.SkipReason() != "" || absent.Intent != nil {
-		t.Errorf("a child that is neither live nor desired: got %+v, %v", absent, err)
+	if err != nil {
+		t.Fatalf("New for a child that is neither live nor desired: %v", err)
+	}
+	if got := absent.SkipReason(); got != "" {
+		t.Errorf("an absent child has the skip reason %q, want none", got)
+	}
+	if absent.Intent != nil {
+		t.Errorf("an absent child has the intent %v, want nil", absent.Intent.Object())
 	}
 	if _, err := DesiredIntent(app, appobject.Status); err == nil {
 		t.Error("the status is accepted as a child")

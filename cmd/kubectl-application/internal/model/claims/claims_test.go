@@ -163,17 +163,24 @@ func TestFieldsOfPartialDeploymentCanBeTakenAndGiven(t *testing.T) {
 // The spec does not set valueFrom, but the field must be removed before the desired value can be applied.
 func TestFieldThatExcludesDesiredFieldCanBeTaken(t *testing.T) {
 	valueFrom := app + `.env[name="A"].valueFrom.configMapKeyRef`
-	for _, selection := range []*children.Selection{childtest.Select(valueFrom), childtest.Select(variable), {}, {Manager: "kubectl-edit"}} {
-		w := childtest.New(t).Update("kubectl-edit", func(d map[string]any) {
-			pod := d["spec"].(map[string]any)["template"].(map[string]any)["spec"].(map[string]any)
-			variable := pod["containers"].([]any)[0].(map[string]any)["env"].([]any)[0].(map[string]any)
-			delete(variable, "value")
-			variable["valueFrom"] = map[string]any{"configMapKeyRef": map[string]any{"name": "c", "key": "k"}}
+	for name, selection := range map[string]*children.Selection{
+		"by the excluding field": childtest.Select(valueFrom),
+		"by the desired field":   childtest.Select(variable),
+		"without a selection":    {},
+		"by the manager":         {Manager: "kubectl-edit"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := childtest.New(t).Update("kubectl-edit", func(d map[string]any) {
+				pod := d["spec"].(map[string]any)["template"].(map[string]any)["spec"].(map[string]any)
+				variable := pod["containers"].([]any)[0].(map[string]any)["env"].([]any)[0].(map[string]any)
+				delete(variable, "value")
+				variable["valueFrom"] = map[string]any{"configMapKeyRef": map[string]any{"name": "c", "key": "k"}}
+			})
+			sendTo(t, w)(Take(w.Child(ourSpec), selection))
+			w.Settle(ourSpec)
+			expectEqual(t, "the value", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply)`)
+			expectEqual(t, "the source", valueAndOwners(t, w, valueFrom), "<nil>: nobody")
 		})
-		sendTo(t, w)(Take(w.Child(ourSpec), selection))
-		w.Settle(ourSpec)
-		expectEqual(t, "the value", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply)`)
-		expectEqual(t, "the source", valueAndOwners(t, w, valueFrom), "<nil>: nobody")
 	}
 }
 

@@ -23,8 +23,15 @@ func TestCheckFieldsRejectsMisspeltField(t *testing.T) {
 		app + ".imag":                                    "did you mean " + image + "?",
 		".spec.paused":                                   "deployment/web has no field .spec.paused, and the spec does not set it",
 	} {
-		if err := CheckFields(s, childtest.Select(field)); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v", field, err)
+		err := CheckFields(s, childtest.Select(field))
+		if want == "" {
+			if err != nil {
+				t.Errorf("%s: got the error %q, want none", field, err)
+			}
+			continue
+		}
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got the error %v, want one with %q", field, err, want)
 		}
 	}
 }

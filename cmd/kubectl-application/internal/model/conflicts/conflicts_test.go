@@ -88,8 +88,12 @@ func TestConflictStartTimeFallsBackToSyncedCondition(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if since := found[0].Owners[0].Since; (since != nil) != tc.want || tc.want && !since.Time.Equal(fieldserver.Timestamp) {
-			t.Errorf("%s: since %v", name, since)
+		since := found[0].Owners[0].Since
+		if got := since != nil; got != tc.want {
+			t.Errorf("%s: Since is %v, want it to be set: %t", name, since, tc.want)
+		}
+		if since != nil && !since.Time.Equal(fieldserver.Timestamp) {
+			t.Errorf("%s: Since is %v, want %v", name, since, fieldserver.Timestamp)
 		}
 	}
 }

@@ -43,8 +43,17 @@ func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
 				}
 				return edited, nil
 			}})
-		if err != nil || len(kept.Unresolved) != tc.left || len(kept.Steps) < n-tc.left || dryRuns > tc.dryRuns {
-			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", rejected, err, dryRuns, len(kept.Steps), kept.Unresolved)
+		if err != nil {
+			t.Fatalf("rejecting %s: %v", rejected, err)
+		}
+		if len(kept.Unresolved) != tc.left {
+			t.Errorf("rejecting %s: got %d unresolved fields, want %d: %v", rejected, len(kept.Unresolved), tc.left, kept.Unresolved)
+		}
+		if len(kept.Steps) < n-tc.left {
+			t.Errorf("rejecting %s: got %d steps, want at least %d", rejected, len(kept.Steps), n-tc.left)
+		}
+		if dryRuns > tc.dryRuns {
+			t.Errorf("rejecting %s: got %d dry runs, want at most %d", rejected, dryRuns, tc.dryRuns)
 		}
 	}
 }

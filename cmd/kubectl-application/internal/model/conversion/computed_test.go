@@ -38,9 +38,21 @@ func TestValuesThatAToolComputesForEachReleaseAreNoted(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		notes := result.Computed
-		if tc.want == "" && len(notes) > 0 ||
-			tc.want != "" && (len(notes) != 1 || !strings.Contains(notes[0].Text, tc.want) || !strings.Contains(notes[0].Text, tc.remedy)) {
-			t.Errorf("%s: got the notes %q", name, notes)
+		if tc.want == "" {
+			if len(notes) > 0 {
+				t.Errorf("%s: got the notes %q, want none", name, notes)
+			}
+			continue
+		}
+		if len(notes) != 1 {
+			t.Errorf("%s: got the notes %q, want exactly one", name, notes)
+			continue
+		}
+		if !strings.Contains(notes[0].Text, tc.want) {
+			t.Errorf("%s: got the note %q, want it to contain %q", name, notes[0].Text, tc.want)
+		}
+		if !strings.Contains(notes[0].Text, tc.remedy) {
+			t.Errorf("%s: got the note %q, want the remedy %q", name, notes[0].Text, tc.remedy)
 		}
 	}
 }
@@ -69,8 +81,18 @@ func TestNameThatKustomizeHasGeneratedIsNotedOnce(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		notes := result.Computed
-		if tc.want == "" && len(notes) > 0 || tc.want != "" && (len(notes) != 1 || !strings.Contains(notes[0].Text, tc.want)) {
-			t.Errorf("%s: got the notes %q", name, notes)
+		if tc.want == "" {
+			if len(notes) > 0 {
+				t.Errorf("%s: got the notes %q, want none", name, notes)
+			}
+			continue
+		}
+		if len(notes) != 1 {
+			t.Errorf("%s: got the notes %q, want exactly one", name, notes)
+			continue
+		}
+		if !strings.Contains(notes[0].Text, tc.want) {
+			t.Errorf("%s: got the note %q, want it to contain %q", name, notes[0].Text, tc.want)
 		}
 	}
 }

@@ -45,8 +45,9 @@ func TestConvertedApplicationReproducesManifest(t *testing.T) {
 			if err := yaml.UnmarshalStrict(document, app); err != nil {
 				t.Fatal(err)
 			}
-			if app.Spec.Expose == "" && service != nil && service.GetName() == app.Name {
-				t.Error("the Service is lost")
+			hasOwnService := service != nil && service.GetName() == app.Name
+			if hasOwnService && app.Spec.Expose == "" {
+				t.Errorf("spec.expose is empty, want it to keep Service %s", service.GetName())
 			}
 			for _, expected := range []struct {
 				object   appobject.ID
@@ -90,7 +91,11 @@ func compare(t *testing.T, path string, want, got any) {
 			compare(t, path+"."+name, want[name], fields[name])
 		}
 		for name, value := range fields {
-			if _, exists := want[name]; !exists && serverDefaults[name] != value && !(name == "targetPort" && value == fields["port"]) {
+			if _, exists := want[name]; exists {
+				continue
+			}
+			isDefaultTargetPort := name == "targetPort" && value == fields["port"]
+			if serverDefaults[name] != value && !isDefaultTargetPort {
 				t.Errorf("%s.%s is %v, and is not in the manifest", path, name, value)
 			}
 		}

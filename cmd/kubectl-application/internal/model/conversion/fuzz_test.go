@@ -99,7 +99,7 @@ func FuzzManifest(f *testing.F) {
 		encoded, err := yaml.YAMLToJSON(fmt.Appendf(nil, `[{replicas: 2, selector: {matchLabels: {a: b}},
 			template: {metadata: {labels: {a: b}}, spec: {containers: [{name: web, image: i, %s}]}}}, {selector: {a: b}, %s}]`, seed.container, seed.service))
 		if err != nil {
-			f.Fatal(err)
+			f.Fatalf("encoding the seed %+v: %v", seed, err)
 		}
 		f.Add(encoded)
 	}

@@ -33,7 +33,7 @@ func expectSpec(t *testing.T, app *v1alpha1.Application, want string) {
 	}
 	for n, text := range []string{"{" + want + "}", string(got)} {
 		if err := yaml.Unmarshal([]byte(text), &fields[n]); err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %s: %v", text, err)
 		}
 	}
 	for _, name := range []string{"image", "containerName", "selector", "expose"} {

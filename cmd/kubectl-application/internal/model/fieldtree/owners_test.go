@@ -306,8 +306,14 @@ func TestFieldsInsideAtomicValueInheritItsOwner(t *testing.T) {
 			tree := build(object, kind)
 			for _, path := range []string{".spec.template.spec.tolerations", ".spec.selector"} {
 				whole := node(tree, path)
-				if whole == nil || !whole.Whole || !whole.Leaf() {
+				if whole == nil {
+					t.Fatalf("%s is not in the tree", path)
+				}
+				if !whole.Whole {
 					t.Fatalf("%s is not owned as a whole", path)
+				}
+				if !whole.Leaf() {
+					t.Fatalf("%s is not a leaf", path)
 				}
 				whole.Walk(func(n *fieldtree.Node) bool {
 					if diff := cmp.Diff([]string{operator}, owners(tree, n)); diff != "" {

@@ -96,8 +96,14 @@ spec: {image: "web:1", replicas: 2}
 	if diff := cmp.Diff([]string{"gitops Apply"}, owners(tree, node(tree, ".spec.image"))); diff != "" {
 		t.Error(diff)
 	}
-	if len(tree.Absent) != 1 || tree.Absent[0].Path.String() != ".spec.instances" || tree.Entries[tree.Absent[0].Owner].Name != "gitops" {
-		t.Errorf("absent: %+v", tree.Absent)
+	if len(tree.Absent) != 1 {
+		t.Fatalf("got the absent fields %+v, want exactly one", tree.Absent)
+	}
+	if got, want := tree.Absent[0].Path.String(), ".spec.instances"; got != want {
+		t.Errorf("the absent field is %s, want %s", got, want)
+	}
+	if got, want := tree.Entries[tree.Absent[0].Owner].Name, "gitops"; got != want {
+		t.Errorf("the owner of the absent field is %q, want %q", got, want)
 	}
 }
 

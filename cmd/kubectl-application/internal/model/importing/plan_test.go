@@ -147,18 +147,34 @@ func TestChangesAreDescribed(t *testing.T) {
 		app.Spec.Image, app.Spec.Replicas = "other", nil
 	})
 	out, p := described(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") ||
-		!strings.Contains(out, " image: other\n") || !p.Changes {
-		t.Errorf("output: %s", out)
+	if want := "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff "; !strings.HasPrefix(out, want) {
+		t.Errorf("another image: the output does not start with %q:\n%s", want, out)
 	}
+	if want := " image: other\n"; !strings.Contains(out, want) {
+		t.Errorf("another image: the output does not contain %q:\n%s", want, out)
+	}
+	if !p.Changes {
+		t.Error("another image: Changes is false, want true")
+	}
+
 	outcome = adopted(t, twoVariables, func(app *v1alpha1.Application) { slices.Reverse(app.Spec.Env) })
 	out, p = described(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") ||
-		!strings.Contains(out, "\n-        - name: ") || !p.Changes {
-		t.Errorf("output: %s", out)
+	if want := "Adopting deployment/web changes its spec. Its pods will restart.\ndiff "; !strings.HasPrefix(out, want) {
+		t.Errorf("reordered variables: the output does not start with %q:\n%s", want, out)
 	}
+	if want := "\n-        - name: "; !strings.Contains(out, want) {
+		t.Errorf("reordered variables: the output does not contain %q:\n%s", want, out)
+	}
+	if !p.Changes {
+		t.Error("reordered variables: Changes is false, want true")
+	}
+
 	outcome.Before = nil
-	if out, p = described(t, outcome); out != "deployment/web does not exist: it would be created.\n" || !p.Changes {
-		t.Errorf("output: %s", out)
+	out, p = described(t, outcome)
+	if want := "deployment/web does not exist: it would be created.\n"; out != want {
+		t.Errorf("no Deployment: got the output %q, want %q", out, want)
+	}
+	if !p.Changes {
+		t.Error("no Deployment: Changes is false, want true")
 	}
 }

@@ -51,8 +51,14 @@ func TestChildIsReadAgainAfterConcurrentWrite(t *testing.T) {
 				before.SetResourceVersion(strconv.Itoa(version))
 				return children.New(app, appobject.Deployment, before)
 			})
-			if err != nil || outcome.Effect != Changed || dryRuns != tc.want {
-				t.Errorf("after %d dry runs: %v, %v", dryRuns, outcome, err)
+			if err != nil {
+				t.Fatalf("Child failed after %d dry runs: %v", dryRuns, err)
+			}
+			if outcome.Effect != Changed {
+				t.Errorf("got the effect %v, want %v", outcome.Effect, Changed)
+			}
+			if dryRuns != tc.want {
+				t.Errorf("got %d dry runs, want %d", dryRuns, tc.want)
 			}
 		})
 	}

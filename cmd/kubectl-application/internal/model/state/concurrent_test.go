@@ -69,8 +69,14 @@ func TestStatusTakesFourRoundTripsAndAFailedReadCancelsNoOther(t *testing.T) {
 		if len(s.Children) != 2 || s.Children[0].Object != appobject.Deployment || s.Children[1].Object != appobject.Service {
 			t.Errorf("got the children %v, want the Deployment and then the Service", s.Children)
 		}
-		if len(s.Budgets) != 1 || s.Endpoints == nil || s.PodsErr != nil {
-			t.Errorf("a detail is missing: %+v", s)
+		if len(s.Budgets) != 1 {
+			t.Errorf("got the budgets %v, want exactly one", s.Budgets)
+		}
+		if s.Endpoints == nil {
+			t.Error("the endpoints were not read")
+		}
+		if s.PodsErr != nil {
+			t.Errorf("reading the pods: %v", s.PodsErr)
 		}
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,8 +38,17 @@ func TestReadAllPodsSendsOneRequestPerKind(t *testing.T) {
 	if err := ReadAllPods(t.Context(), &kube.Client{WithWatch: cluster, Namespace: "shop"}, all); err != nil {
 		t.Fatal(err)
 	}
-	if requests != 2 || len(all[0].Pods) != 0 || len(all[1].Pods) != 1 || len(all[2].Pods) != 1 || all[2].Pods[0].Name != "b-1-a" {
-		t.Errorf("%d requests, pods: %v, %v", requests, all[1].Pods, all[2].Pods)
+	if requests != 2 {
+		t.Errorf("got %d requests, want 2", requests)
+	}
+	podNames := make([][]string, len(all))
+	for i, s := range all {
+		for _, pod := range s.Pods {
+			podNames[i] = append(podNames[i], pod.Name)
+		}
+	}
+	if diff := cmp.Diff([][]string{nil, {"a-1-a"}, {"b-1-a"}}, podNames); diff != "" {
+		t.Errorf("pods of each Application (-want +got):\n%s", diff)
 	}
 }
 

@@ -111,8 +111,14 @@ func TestReportNamesAndRatesItsCause(t *testing.T) {
 			change(s)
 		}
 		r := New(shell.Target{}, s, statustest.Conflicts(tc.conflicting))
-		if r.Cause != tc.cause || r.Severity != tc.severity || (r.Problem == "") != (tc.cause == "") {
-			t.Errorf("%s: cause %q, severity %d, problem %q", name, r.Cause, r.Severity, r.Problem)
+		if r.Cause != tc.cause {
+			t.Errorf("%s: got the cause %q, want %q", name, r.Cause, tc.cause)
+		}
+		if r.Severity != tc.severity {
+			t.Errorf("%s: got the severity %d, want %d", name, r.Severity, tc.severity)
+		}
+		if got, want := r.Problem != "", tc.cause != ""; got != want {
+			t.Errorf("%s: got the problem %q, want a problem: %t", name, r.Problem, want)
 		}
 		if worst := max(r.SyncedSeverity, r.RolloutSeverity, r.ServiceSeverity); worst > r.Severity {
 			t.Errorf("%s: a part has the severity %d, but the whole only %d", name, worst, r.Severity)

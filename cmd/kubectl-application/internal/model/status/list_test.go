@@ -47,8 +47,15 @@ func TestListRetainsLittleMemoryForEachApplication(t *testing.T) {
 				heap = int64(stats.HeapAlloc)
 			}
 		})
-		if reports, _ := list.Reports(); err != nil || len(reports) != n || reports[0].Ready == "" {
-			t.Fatalf("%d reports for %d Applications, error %v", len(reports), n, err)
+		if err != nil {
+			t.Fatalf("listing %d Applications: %v", n, err)
+		}
+		reports, _ := list.Reports()
+		if len(reports) != n {
+			t.Fatalf("got %d reports, want %d", len(reports), n)
+		}
+		if reports[0].Ready == "" {
+			t.Fatalf("Ready is empty in the first of %d reports, want a value", n)
 		}
 		return heap
 	}

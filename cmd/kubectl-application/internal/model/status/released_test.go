@@ -88,7 +88,7 @@ func TestCauseIsDerivedFromDiagnosesOfReleasedOperators(t *testing.T) {
 			} {
 				message := c.before + "Pods are unavailable: " + diagnosis + c.after
 				if got := reportOnMessage(c.reason, message).Cause; got != want {
-					t.Errorf("%s wrote %q: got the cause %q, want %q", release, message, got, want)
+					t.Errorf("%s wrote %q with the reason %s: got the cause %q, want %q", release, message, c.reason, got, want)
 				}
 			}
 		}

@@ -51,8 +51,12 @@ func TestLastAppliedManifestIsEmptyIfItsAnnotationIsMissingOrMalformed(t *testin
 	for annotation, wantError := range map[string]bool{"": false, "null": false, "{": true, "[]": true} {
 		live := &unstructured.Unstructured{}
 		live.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: annotation})
-		if got, err := lastApplied(live); got == nil || len(got) > 0 || (err != nil) != wantError {
-			t.Errorf("%q: got %v, %v", annotation, got, err)
+		got, err := lastApplied(live)
+		if (err != nil) != wantError {
+			t.Errorf("annotation %q: got the error %v, want an error: %t", annotation, err, wantError)
+		}
+		if got == nil || len(got) > 0 {
+			t.Errorf("annotation %q: got %#v, want an empty map that is not nil", annotation, got)
 		}
 	}
 }

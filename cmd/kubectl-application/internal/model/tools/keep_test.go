@@ -143,8 +143,15 @@ func TestProtectionsFollowTheTrackingMarks(t *testing.T) {
 					continue
 				}
 				deployers = append(deployers, p.Deployer())
-				if got := p.Warning(); p.IsPending() != c.isPending || !strings.Contains(got, c.warning) || (got == "") != (c.warning == "") {
-					t.Errorf("pending: %t, warning: %q", p.IsPending(), got)
+				if got := p.IsPending(); got != c.isPending {
+					t.Errorf("IsPending() = %t, want %t", got, c.isPending)
+				}
+				warning := p.Warning()
+				if c.warning == "" && warning != "" {
+					t.Errorf("got the warning %q, want none", warning)
+				}
+				if !strings.Contains(warning, c.warning) {
+					t.Errorf("got the warning %q, want it to contain %q", warning, c.warning)
 				}
 				if len(p.Deployer().Leaving()) == 0 {
 					t.Errorf("there is no advice for leaving %s", p.Deployer().Manager)
