@@ -66,17 +66,25 @@ func withOversizedEntry(applied []byte) []byte {
 
 // An oversized entry is not decoded, even if it was added after the cache was read and appears only in the response.
 func TestOversizedManagedFieldsOfChildAreReported(t *testing.T) {
-	for _, cached := range []bool{true, false} {
-		r, s := appAtRest(t, false)
-		app, live := s.cached["Application"].(*v1alpha1.Application), s.cached["Deployment"].(*appsv1.Deployment)
-		app.Spec.Image, app.Generation = "web:next", app.Generation+1
-		s.mutate = withOversizedEntry
-		if cached {
-			live.ManagedFields = append(live.ManagedFields, oversizedEntry)
-		}
-		if _, err := reconcileOnce(t, r); err != nil || s.received("apply Deployment") == cached || !strings.Contains(s.status.Message, "made-up") {
-			t.Errorf("cached: %t: requests %v, message %q, %v", cached, s.requests, s.status.Message, err)
-		}
+	for name, c := range map[string]struct {
+		isCached    bool
+		wantApplies int
+	}{
+		"the cache shows the entry":         {isCached: true},
+		"only the response shows the entry": {wantApplies: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, s := appAtRest(t, false)
+			app, live := s.cached["Application"].(*v1alpha1.Application), s.cached["Deployment"].(*appsv1.Deployment)
+			app.Spec.Image, app.Generation = "web:next", app.Generation+1
+			s.mutate = withOversizedEntry
+			if c.isCached {
+				live.ManagedFields = append(live.ManagedFields, oversizedEntry)
+			}
+			mustReconcile(t, r)
+			expectRequestCount(t, s, "apply Deployment", c.wantApplies)
+			expectContains(t, "message", s.status.Message, "made-up")
+		})
 	}
 }
 

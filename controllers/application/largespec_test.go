@@ -1,7 +1,6 @@
 package application
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -53,9 +52,9 @@ func TestDeletionWithLargeSpecDoesNotWaitForOtherApplications(t *testing.T) {
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(events.Events, []string{"Warning ChildrenLost"}) || !s.received("patch Deployment") || !s.received("patch Application") {
-		t.Errorf("requests %v, Events %v", s.requests, events.Notes)
-	}
+	expectRequestCount(t, s, "patch Deployment", 1)
+	expectRequestCount(t, s, "patch Application", 1)
+	expectEvents(t, events, "Warning ChildrenLost")
 }
 
 func TestFailedReadOfAnOversizedApplicationDoesNotReuseAnEarlierTimer(t *testing.T) {

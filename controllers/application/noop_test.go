@@ -37,7 +37,7 @@ func atRest(t testing.TB, r *Reconciler, s *server, app *v1alpha1.Application) {
 			continue
 		}
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(intent.Object().Object, live); err != nil {
-			t.Fatal(err)
+			t.Fatalf("converting the desired %s: %v", kind, err)
 		}
 		live.SetUID("child-uid")
 		live.SetResourceVersion("200")
@@ -83,15 +83,17 @@ func appAtRest(t testing.TB, partial bool) (*Reconciler, *server) {
 
 // Children that match the spec cause no request, with or without partial objects, even right after a restart.
 func TestMatchingChildrenCauseNoRequest(t *testing.T) {
-	for _, partial := range []bool{false, true} {
-		r, s := appAtRest(t, partial)
-		for range 2 {
-			if err := reconcileWeb(t, r); err != nil {
-				t.Fatal(err)
+	for name, partial := range map[string]bool{"a plain spec": false, "a spec with partial objects": true} {
+		t.Run(name, func(t *testing.T) {
+			r, s := appAtRest(t, partial)
+			for range 2 {
+				if err := reconcileWeb(t, r); err != nil {
+					t.Fatal(err)
+				}
+				r.memories.of = nil
 			}
-			r.memories.of = nil
-		}
-		expectRequests(t, s)
+			expectRequests(t, s)
+		})
 	}
 }
 

@@ -2,7 +2,6 @@ package application
 
 import (
 	"errors"
-	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -149,8 +148,6 @@ func TestPausedApplicationWritesNoChild(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectRequests(t, s, "apply status")
-	if got := fixture.Condition(t, s.status, "Synced"); got.Status != metav1.ConditionFalse ||
-		got.Reason != v1alpha1.ReasonPaused || !strings.Contains(got.Message, "spec.paused") {
-		t.Errorf("Synced: %+v", got)
-	}
+	message := expectFalseCondition(t, s, v1alpha1.ConditionSynced, v1alpha1.ReasonPaused)
+	expectContains(t, "message", message, "spec.paused")
 }

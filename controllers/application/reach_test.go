@@ -32,9 +32,11 @@ func TestRejectedServiceBlocksDeployment(t *testing.T) {
 				t.Fatalf("retry in %s, %v", next, err)
 			}
 		}
-		if got := s.count("try Service"); got != try+1 || s.received("apply Deployment") || s.received("apply Service") {
-			t.Fatalf("try %d: requests %v", try, s.requests)
+		if got := s.count("try Service"); got != try+1 {
+			t.Fatalf("got %d dry runs of the Service, want %d: one for each attempt", got, try+1)
 		}
+		expectRequestCount(t, s, "apply Deployment", 0)
+		expectRequestCount(t, s, "apply Service", 0)
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	}
 	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden ||
@@ -73,9 +75,9 @@ func TestServiceDryRunWaitsForRetryOfDeployment(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if s.count("try Service") != 1 || s.count("apply Deployment") != 1 || s.received("apply Service") {
-		t.Errorf("requests %v", s.requests)
-	}
+	expectRequestCount(t, s, "try Service", 1)
+	expectRequestCount(t, s, "apply Deployment", 1)
+	expectRequestCount(t, s, "apply Service", 0)
 }
 
 // An old webhook may not support dry runs. That does not count as a rejection of the Service.
@@ -108,8 +110,11 @@ func TestOtherManagersFieldThatInvalidatesServiceIsAConflict(t *testing.T) {
 			if policy == v1alpha1.ConflictYield {
 				return
 			}
-			if next != 0 || len(s.status.Conflicts) != 1 || s.status.Conflicts[0].Manager != "other" {
-				t.Errorf("retry in %s; status %+v", next, s.status)
+			if next != 0 {
+				t.Errorf("got a retry in %s, want none for a conflict", next)
+			}
+			if got := s.status.Conflicts; len(got) != 1 || got[0].Manager != "other" {
+				t.Errorf(`got conflicts %+v, want one with the manager "other"`, got)
 			}
 			// Neither time nor a status update of the load balancer repeats the dry run.
 			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))

@@ -75,14 +75,15 @@ func TestNewChildIsNotCreatedTwice(t *testing.T) {
 		delete(s.stored, kind)
 	}
 	r.memories.of = nil
-	if err := reconcileWeb(t, r); err != nil || !s.received("apply Deployment") || !s.received("apply Service") {
-		t.Fatalf("requests %v, %v", s.requests, err)
-	}
+	reconcileExpectingNoRetry(t, r)
+	expectRequestCount(t, s, "apply Deployment", 1)
+	expectRequestCount(t, s, "apply Service", 1)
+
 	maps.Copy(s.stored, stored)
 	s.requests = nil
-	if err := reconcileWeb(t, r); err != nil || s.received("apply Deployment") || s.received("apply Service") {
-		t.Errorf("requests %v, %v", s.requests, err)
-	}
+	reconcileExpectingNoRetry(t, r)
+	expectRequestCount(t, s, "apply Deployment", 0)
+	expectRequestCount(t, s, "apply Service", 0)
 }
 
 // A rejected creation shows that the child exists. The caches may stay stale, so the child is then read from the API server.

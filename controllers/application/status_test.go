@@ -3,6 +3,7 @@ package application
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,9 +56,8 @@ func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
 		t.Errorf("got %v, %v: want a retry, and no error", next, err)
 	}
-	if len(recorder.Events) != 1 || recorder.Events[0] != "Warning Invalid" || !strings.Contains(recorder.Notes[0], "too large for its status to be stored") {
-		t.Errorf("Events %v: %v", recorder.Events, recorder.Notes)
-	}
+	expectEvents(t, recorder, "Warning Invalid")
+	expectContains(t, "note", recorder.Notes[0], "too large for its status to be stored")
 }
 
 // After managedFields were cleared, the operator first reclaims the status with one patch under an optimistic lock. It
@@ -115,7 +115,9 @@ func TestPodCountsAreCoalesced(t *testing.T) {
 	for _, updated := range []int32{9, 1} { // one rollout completes, and the next begins
 		s.requests = nil
 		counts(9, updated, 9)
-		expectRequests(t, s, "apply status")
+		if want := []string{"apply status"}; !slices.Equal(s.requests, want) {
+			t.Errorf("%d updated pods: got requests %q, want %q", updated, s.requests, want)
+		}
 		storeStatus(t, r, s)
 	}
 	s.requests = nil

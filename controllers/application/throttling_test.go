@@ -249,9 +249,11 @@ func TestRestoredFieldCausesEventExceptAfterRestart(t *testing.T) {
 		if restarted {
 			want = nil
 		}
-		if !slices.Equal(events.Events, want) ||
-			!restarted && !strings.Contains(events.Notes[0], `.spec.template.spec.containers[name="app"].ports[`) {
-			t.Errorf("restarted %t: Events %v: %v", restarted, events.Events, events.Notes)
+		if !slices.Equal(events.Events, want) {
+			t.Fatalf("restarted %t: got Events %q, want %q; their notes: %q", restarted, events.Events, want, events.Notes)
+		}
+		if !restarted {
+			expectContains(t, "note", events.Notes[0], `.spec.template.spec.containers[name="app"].ports[`)
 		}
 	}
 }
@@ -424,9 +426,20 @@ func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 				restored = append(restored, events.Notes[i])
 			}
 		}
-		if (len(restored) == 1) != (step.reported != "") ||
-			step.reported != "" && (!strings.Contains(restored[0], step.reported) || strings.Contains(restored[0], "replicas")) {
-			t.Errorf("%s: Events %q", step.name, restored)
+		wantEvents := 0
+		if step.reported != "" {
+			wantEvents = 1
+		}
+		if len(restored) != wantEvents {
+			t.Errorf("%s: got the Restored Events %q, want %d", step.name, restored, wantEvents)
+		}
+		for _, note := range restored {
+			if !strings.Contains(note, step.reported) {
+				t.Errorf("%s: got note %q, want %q in it", step.name, note, step.reported)
+			}
+			if strings.Contains(note, "replicas") {
+				t.Errorf("%s: got note %q, want it to omit the yielded replicas", step.name, note)
+			}
 		}
 		if got := drifts(t, r, "Deployment"); got != step.drifts {
 			t.Errorf("%s: %v drifts counted, want %v; requests %v", step.name, got, step.drifts, s.requests)
