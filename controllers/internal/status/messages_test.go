@@ -136,7 +136,7 @@ func conflictingObjects(t *testing.T) map[string]ownership.Object {
 			{port: 54, protocol: UDP, name: dns}]}}`: service,
 	} {
 		if err := yaml.UnmarshalStrict([]byte(text), object); err != nil {
-			t.Fatal(err)
+			t.Fatalf("decoding the %T: %v", object, err)
 		}
 	}
 	return map[string]ownership.Object{"Deployment": deployment, "Service": service}
@@ -319,9 +319,15 @@ func TestStatusStaysWithinSizeLimitWithManyConflicts(t *testing.T) {
 	if len(encoded) > 128<<10 {
 		t.Errorf("the status has %d bytes", len(encoded))
 	}
-	if status.ConflictCount != conflicts || len(status.Conflicts) != maxConflictBytes/1024 ||
-		!strings.Contains(fixture.Condition(t, status, "Synced").Message, fmt.Sprintf("and %d more", conflicts-1)) {
-		t.Errorf("%d of %d conflicts: %.300s", len(status.Conflicts), status.ConflictCount, fixture.Condition(t, status, "Synced").Message)
+	if status.ConflictCount != conflicts {
+		t.Errorf("got conflictCount %d, want %d", status.ConflictCount, conflicts)
+	}
+	if got, want := len(status.Conflicts), maxConflictBytes/1024; got != want {
+		t.Errorf("got %d listed conflicts, want %d", got, want)
+	}
+	message := fixture.Condition(t, status, "Synced").Message
+	if want := fmt.Sprintf("and %d more", conflicts-1); !strings.Contains(message, want) {
+		t.Errorf("got message %.300q, want %q in it", message, want)
 	}
 	if len(live.Status.Conditions) != 502 {
 		t.Error("Derive modified the cached Deployment")

@@ -52,7 +52,14 @@ func TestFailureRecountsConflictsOnApplication(t *testing.T) {
 		{Kind: "Deployment", Field: ".spec.replicas", Manager: "a"}, {Kind: "Deployment", Field: ".spec.replicas", Manager: "b"},
 	}
 	failed := &outcome.Result{Kind: v1alpha1.Kind, Name: app.Name, Outcome: outcome.Rejected, Err: fixture.DeniedByRBAC()}
-	if status, reported := OfFailure(app, failed, fixture.Start); !reported || status.ConflictCount != 300 || len(status.Conflicts) != 2 {
-		t.Errorf("reported: %t, %d conflicts, listed: %v", reported, status.ConflictCount, status.Conflicts)
+	status, reported := OfFailure(app, failed, fixture.Start)
+	if !reported {
+		t.Fatal("got no status, want one that reports the denial")
+	}
+	if status.ConflictCount != 300 {
+		t.Errorf("got conflictCount %d, want the Deployment's 300", status.ConflictCount)
+	}
+	if len(status.Conflicts) != 2 {
+		t.Errorf("got conflicts %+v, want the Deployment's two", status.Conflicts)
 	}
 }

@@ -64,10 +64,15 @@ func TestQuotedServerMessageIsBounded(t *testing.T) {
 		causes[i].Message += fmt.Sprint(i)
 	}
 	rejected := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
-	for _, err := range []error{rejected, fixture.StatusError(500, "", long), errors.New(long),
-		fixture.StatusError(403, "", `admission webhook "`+long+`" denied the request: no`)} {
-		if got := len(cause(err) + quote(err, func(c metav1.StatusCause) string { return c.Field })); got > 2*maxCauses*(maxQuoted+10) {
-			t.Errorf("%d bytes", got)
+	const limit = 2 * maxCauses * (maxQuoted + 10)
+	for name, err := range map[string]error{
+		"many long causes":    rejected,
+		"a long server error": fixture.StatusError(500, "", long),
+		"a long plain error":  errors.New(long),
+		"a long webhook name": fixture.StatusError(403, "", `admission webhook "`+long+`" denied the request: no`),
+	} {
+		if got := len(cause(err) + quote(err, func(c metav1.StatusCause) string { return c.Field })); got > limit {
+			t.Errorf("%s: got %d bytes, want at most %d", name, got, limit)
 		}
 	}
 }

@@ -60,9 +60,9 @@ func TestThrottlingReplacesOtherFailures(t *testing.T) {
 	if got := withThrottling("", failed); got.reason != failed.reason {
 		t.Errorf("without throttling: %+v", got)
 	}
-	if got := withThrottling("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled ||
-		got.message != "undone" || got.stalled {
-		t.Errorf("got %+v", got)
+	want := conditionState{status: falseStatus, reason: v1alpha1.ReasonThrottled, message: "undone"}
+	if got := withThrottling("undone", failed); got != want {
+		t.Errorf("with throttling: got %+v, want %+v", got, want)
 	}
 }
 
