@@ -92,8 +92,15 @@ func TestTrimForeignKeepsOnlyBoundedMetadata(t *testing.T) {
 		o.Annotations = map[string]string{"application.mycompany.io/adopt": long}
 		o.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1/" + long, Kind: long, Name: long, UID: types.UID(long), Controller: new(true)}}
 	}))
-	if text, errText := json.Marshal(kept); err != nil || errText != nil || len(text) > 2048 {
-		t.Errorf("%d bytes are kept of an object with long strings (%v, %v)", len(text), err, errText)
+	if err != nil {
+		t.Fatalf("trimming an object with long strings: %v", err)
+	}
+	text, err := json.Marshal(kept)
+	if err != nil {
+		t.Fatalf("encoding the trimmed object: %v", err)
+	}
+	if len(text) > 2048 {
+		t.Errorf("kept %d bytes of an object with long strings, want at most 2048", len(text))
 	}
 	if other, err := trimForeign("a tombstone"); other != "a tombstone" || err != nil {
 		t.Errorf("a value that is not an object became %v, %v", other, err)

@@ -175,8 +175,11 @@ func TestPodsAreListedWithBackOff(t *testing.T) {
 	expect := func(seconds int, hasCause bool, lists int) {
 		t.Helper()
 		cause := mem.Inspect(t.Context(), api, deployment, true, start.Add(time.Duration(seconds)*time.Second))
-		if (cause != "") != hasCause || len(api.selectors) != lists {
-			t.Fatalf("after %d s: cause %q after %d lists", seconds, cause, len(api.selectors))
+		if (cause != "") != hasCause {
+			t.Fatalf("after %d s: got cause %q, want a cause: %t", seconds, cause, hasCause)
+		}
+		if got := len(api.selectors); got != lists {
+			t.Fatalf("after %d s: got %d lists, want %d", seconds, got, lists)
 		}
 	}
 	expect(0, false, 0)

@@ -150,8 +150,14 @@ func TestSlowNamespaceRunsAsManyReconcilesAsThereAreSlots(t *testing.T) {
 		w := startWorkers(t, slots, slowBy(twoSlowWrites))
 		w.resync("slow", 400)
 		starts := w.after(50*twoSlowWrites - time.Millisecond)
-		if len(starts) != 200 || w.queue.Len() != 200 || w.mostRunning != slots {
-			t.Errorf("%d have started, %d wait, and %d ran at once", len(starts), w.queue.Len(), w.mostRunning)
+		if got := len(starts); got != 200 {
+			t.Errorf("%d reconciles have started, want 200", got)
+		}
+		if got := w.queue.Len(); got != 200 {
+			t.Errorf("%d reconciles wait, want 200", got)
+		}
+		if w.mostRunning != slots {
+			t.Errorf("%d reconciles ran at once, want %d", w.mostRunning, slots)
 		}
 	})
 }
@@ -177,16 +183,18 @@ func TestParkedRequestsKeepTheirPriorityAndOrder(t *testing.T) {
 
 func TestKnownSlowNamespacesDelayNoQuickOne(t *testing.T) {
 	for _, duration := range []time.Duration{twoSlowWrites, 48 * time.Second} {
-		synctest.Test(t, func(t *testing.T) {
-			w := startWorkers(t, slots, slowBy(duration))
-			for i := range 400 {
-				w.queue.Add(request(fmt.Sprint("slow-", i%2), i))
-			}
-			w.after(slowAfter)
-			for i := range 100 {
-				w.after(900 * time.Millisecond)
-				w.expectEditWithin(t, request("quick", i), 0)
-			}
+		t.Run("a slow reconcile takes "+duration.String(), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := startWorkers(t, slots, slowBy(duration))
+				for i := range 400 {
+					w.queue.Add(request(fmt.Sprint("slow-", i%2), i))
+				}
+				w.after(slowAfter)
+				for i := range 100 {
+					w.after(900 * time.Millisecond)
+					w.expectEditWithin(t, request("quick", i), 0)
+				}
+			})
 		})
 	}
 }

@@ -23,7 +23,13 @@ func TestWarningsAreRepeatedOncePerGenerationAsBoundedText(t *testing.T) {
 		t.Fatalf("got %d Events for two generations", count)
 	}
 	note := strings.TrimPrefix(<-recorder.Events, "Warning ApplyWarning ")
-	if len(note) > 1024 || strings.ContainsAny(note, "\x1b\n") || !strings.HasSuffix(note, "last (generation 4)") {
-		t.Errorf("got the note %q", note)
+	if len(note) > 1024 {
+		t.Errorf("got a note of %d bytes, want at most 1024", len(note))
+	}
+	if strings.ContainsAny(note, "\x1b\n") {
+		t.Errorf("got note %q, want no control characters", note)
+	}
+	if want := "last (generation 4)"; !strings.HasSuffix(note, want) {
+		t.Errorf("got note %q, want it to end with %q", note, want)
 	}
 }
