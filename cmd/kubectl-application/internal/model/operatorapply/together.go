@@ -78,7 +78,7 @@ type candidate struct {
 // holdBack checks the children in the operator's order, and changes the outcome of those that have to wait for another
 // child. The result of a dry run is used only from the point at which the operator would know it.
 func holdBack(app *v1alpha1.Application, predicted []candidate) error {
-	// known[i] is what the operator knows about the child of predicted[i] at this point of its reconcile.
+	// known[i] is the operator's view of the child of predicted[i] at this point of its reconcile.
 	known := make([]together.Child, len(predicted))
 	for i := range predicted {
 		known[i] = predicted[i].initialState()
