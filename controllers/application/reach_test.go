@@ -35,6 +35,7 @@ func TestRejectedServiceBlocksDeployment(t *testing.T) {
 		if got := s.count("try Service"); got != try+1 {
 			t.Fatalf("got %d dry runs of the Service, want %d: one for each attempt", got, try+1)
 		}
+		t.Logf("attempt %d", try+1)
 		expectRequestCount(t, s, "apply Deployment", 0)
 		expectRequestCount(t, s, "apply Service", 0)
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
