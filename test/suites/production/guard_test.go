@@ -85,14 +85,14 @@ var _ = Describe("The admission guard against manual edits, in Deny mode,", func
 			patch   string
 			message string
 		}{
-			{&appsv1.Deployment{}, `{"spec":{"minReadySeconds":4}}`, "Application web: make it there"},
-			{&appsv1.Deployment{}, `{"spec":{"minReadySeconds":null}}`, "Application web: make it there"},
-			{&appsv1.Deployment{}, `{"metadata":{"annotations":{"team":"blue"}}}`, "Application web: make it there"},
-			{&appsv1.Deployment{}, `{"spec":{"template":{"spec":{"containers":[{"name":"proxy","image":"other"}]}}}}`, "Application web: make it there"},
-			{&appsv1.Deployment{}, `{"spec":{"template":{"spec":{"containers":[{"name":"proxy","$patch":"delete"}]}}}}`, "Application web: make it there"},
+			{&appsv1.Deployment{}, `{"spec":{"minReadySeconds":4}}`, "Application web: make it in"},
+			{&appsv1.Deployment{}, `{"spec":{"minReadySeconds":null}}`, "Application web: make it in"},
+			{&appsv1.Deployment{}, `{"metadata":{"annotations":{"team":"blue"}}}`, "Application web: make it in"},
+			{&appsv1.Deployment{}, `{"spec":{"template":{"spec":{"containers":[{"name":"proxy","image":"other"}]}}}}`, "Application web: make it in"},
+			{&appsv1.Deployment{}, `{"spec":{"template":{"spec":{"containers":[{"name":"proxy","$patch":"delete"}]}}}}`, "Application web: make it in"},
 			{&appsv1.Deployment{}, `{"metadata":{"ownerReferences":null},` + app(`"image":"other"`)[1:], "spec.image of Application web"},
 			{&appsv1.Deployment{}, `{"metadata":{"labels":{"owner":null}},` + app(`"image":"other"`)[1:], "spec.image of Application web"},
-			{&corev1.Service{}, `{"spec":{"sessionAffinity":"None"}}`, "Application web: make it there"},
+			{&corev1.Service{}, `{"spec":{"sessionAffinity":"None"}}`, "Application web: make it in"},
 			{&corev1.Service{}, `{"metadata":{"ownerReferences":null},"spec":{"type":"NodePort"}}`, "spec.expose of Application web"},
 		}
 		for _, change := range changes {
