@@ -17,5 +17,7 @@ spec:
     server: https://kubernetes.default.svc
     namespace: shop
   syncPolicy:
+    # Pruning also deletes a generated ConfigMap or Secret that the pods of a blocked release still need. To keep it, see
+    # deploy/docs/other-tools.md#keep-generated-configmaps-and-secrets.
     automated: {prune: true}
     syncOptions: [PrunePropagationPolicy=background]

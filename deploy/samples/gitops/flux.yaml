@@ -8,6 +8,8 @@ metadata:
 spec:
   interval: 10m
   path: ./shop
+  # Pruning also deletes a generated ConfigMap or Secret that the pods of a blocked release still need. To keep it, see
+  # deploy/docs/other-tools.md#keep-generated-configmaps-and-secrets.
   prune: true
   wait: true
   timeout: 5m

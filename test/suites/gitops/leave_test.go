@@ -152,6 +152,11 @@ func TestLeavingADeploymentTool(t *testing.T) {
 		})
 	}
 	run("A chart moves over by the manual and keeps an earlier hotfix", moveChartAfterHotfix)
+	run("A chart moves over by the manual and keeps the pods of a rollout undo", moveChartAfterUndo)
+	run("A hashed ConfigMap outlasts a Helm release that is held up", keepHashedConfigMap)
+	for _, kind := range []string{"deployment", "appl"} {
+		run("The manual's Helm rollback ends on the good pods after kubectl scale "+kind, func(j *journey) { rollBackAfterScaling(j, kind+"/web") })
+	}
 	run("An imported release moves to the chart's template only by way of plain manifests", moveImportedChart)
 	run("A client-side release keeps the image of a failed upgrade until an upgrade is server-side", cureFailedUpgrade)
 	run("Two releases of one chart keep their pods and their values with the example template", adoptTwoReleases)

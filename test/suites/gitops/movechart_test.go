@@ -161,6 +161,13 @@ func (m *chartMove) handOver() {
 	m.run(m.upgrade)
 }
 
+// move follows the steps up to the end of the adoption.
+func (m *chartMove) move() {
+	m.prepareChart()
+	m.handOver()
+	m.runAsShown(m.adopt)
+}
+
 // expectAsUntouchedChart compares the Deployments with those that the chart from before the move gives for the same values.
 func (m *chartMove) expectAsUntouchedChart() {
 	m.t.Helper()
@@ -176,26 +183,6 @@ func (m *chartMove) expectAsUntouchedChart() {
 		}
 	}
 	plain.kubectl("delete", "deployments,horizontalpodautoscalers", "--all")
-}
-
-// rollBackBadRelease follows the page on rollbacks, after a pipeline has run a bad upgrade twice.
-func (m *chartMove) rollBackBadRelease() {
-	good := m.deployment().Spec.Template.Spec.Containers[0].Image
-	revision := m.kubectl("get", "secrets", "--selector=owner=helm,status=deployed", "--output=jsonpath={.items[0].metadata.labels.version}")
-	for range 2 {
-		m.run(m.upgrade + " --set image.tag=bad")
-	}
-	m.expectImage("shop:bad")
-	commands, err := manual.Commands("deploy/docs/rollback.md", "## With Argo CD, Flux or Helm")
-	m.Expect(err).NotTo(HaveOccurred())
-	for _, command := range commands {
-		command.Script = "export HELM_NAMESPACE=" + m.namespace + "\n" +
-			strings.NewReplacer("4", revision, "kubectl wait", "kubectl wait --namespace shop").Replace(command.Script)
-		command.Shown = strings.ReplaceAll(command.Shown, "shop:1.0", good)
-		m.runAsShown(command)
-	}
-	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", good)))
-	m.run(m.release)
 }
 
 // moveChart follows the page from its first step to going back. A client-side release stays client-side, as under Helm 3.
@@ -272,6 +259,30 @@ func moveChartAfterHotfix(j *journey) {
 	m.expectAsUntouchedChart()
 }
 
+// moveChartAfterUndo follows the page's check for hotfixes, after kubectl has undone a release that added a variable.
+func moveChartAfterUndo(j *journey) {
+	m := newChartMove(j, "staging.yaml")
+	const badImage, badVariable = "image: {tag: bad}\n", "env: {BAD: 'true'}\n"
+	m.edit(m.values, func(text string) string { return text + badImage + badVariable })
+	m.run(plainUpgrade)
+	m.kubectl("rollout", "status", "deployments")
+	m.kubectl("rollout", "undo", "deployment/web", "deployment/worker")
+	m.recordPods()
+
+	check, err := manual.Script(helmPage, "## Check for hotfixes")
+	m.Expect(err).NotTo(HaveOccurred())
+	m.refuses(check, "image: shop:bad")
+	m.edit(m.values, strings.NewReplacer(badImage, "").Replace)
+	m.refuses(check, "name: BAD")
+	m.edit(m.values, strings.NewReplacer(badVariable, "").Replace)
+	m.run("! " + check + " | grep '^[-+] ' | grep -v generation:")
+
+	m.move()
+	m.expectSamePods()
+	m.releaseTag("2")
+	m.expectAsUntouchedChart()
+}
+
 // moveImportedChart follows the section for a release that has been imported, and not upgraded since.
 func moveImportedChart(j *journey) {
 	m := newChartMove(j, "prod.yaml")
@@ -298,9 +309,7 @@ func moveImportedChart(j *journey) {
 func cureFailedUpgrade(j *journey) {
 	j.isClientSide = true
 	m := newChartMove(j, "staging.yaml")
-	m.prepareChart()
-	m.handOver()
-	m.runAsShown(m.adopt)
+	m.move()
 
 	// The hook's invalid name fails the upgrade after its objects have been applied.
 	const hook = "{apiVersion: v1, kind: ConfigMap, metadata: {name: IN_VALID, annotations: {helm.sh/hook: post-upgrade}}}"

@@ -105,7 +105,7 @@ func (r *repository) rewrite(ctx context.Context, prod overlay) {
 	By("rewriting the patches, the replacement, the labels and the variable")
 	patches, err := manual.Manifests(kustomizePage, "## Steps")
 	Expect(err).NotTo(HaveOccurred())
-	r.edit("prod/kustomization.yaml", patches...)
+	r.edit("prod/kustomization.yaml", patches[:2]...)
 	r.edit("staging/kustomization.yaml", "kind: Deployment", "kind: Application", "/spec/template/spec/containers/0/", "/spec/")
 	r.edit("base/kustomization.yaml", "kind: Deployment", "kind: Application", "spec.template.spec.containers.0.", "spec.")
 	for _, name := range []string{"staging", "prod"} {
@@ -120,9 +120,61 @@ func (r *repository) rewrite(ctx context.Context, prod overlay) {
 	r.edit("prod/ingress.yaml", "name: orders", "name: orders-prod")
 }
 
+// repeatHotfix adds the patch that step 6 shows for a variable from kubectl set env.
+func (r *repository) repeatHotfix(o overlay) {
+	patches, err := manual.Manifests(kustomizePage, "## Steps")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(patches).To(HaveLen(3))
+	file := o.name + "/kustomization.yaml"
+	r.write(file, r.read(file)+patches[2])
+
+	// Later, the old checkout is the reference for the running objects.
+	forDeployment := strings.NewReplacer("Application", "Deployment", "/spec/", "/spec/template/spec/containers/0/")
+	r.write("../old/"+file, r.read("../old/"+file)+forDeployment.Replace(patches[2]))
+}
+
+// pruneAfterHeldUpReleases follows the manual's steps for generated ConfigMaps, during a conflict and with an invalid spec.
+func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
+	protect, err := manual.Script("deploy/docs/adopt.md", "## kubectl apply --prune")
+	Expect(err).NotTo(HaveOccurred())
+	r.run(ctx, o, strings.NewReplacer("/web", "/web-prod", "shop", "shop-prod").Replace(protect))
+	release, err := manual.Script("deploy/docs/other-tools.md", "## Keep generated ConfigMaps and Secrets")
+	Expect(err).NotTo(HaveOccurred())
+	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  replicas: 1\n  hotfixPolicy: Absorb\n")
+	r.run(ctx, o, release)
+
+	const (
+		configMapOfPods = "$(kubectl get deployment/web-prod --namespace shop-prod --output=jsonpath={..configMapRef.name})"
+		zoneOfPods      = "kubectl get configmap/" + configMapOfPods + " --namespace shop-prod --output=jsonpath={.data.zone}"
+		allZones        = "kubectl get configmaps --namespace shop-prod --output=jsonpath={..data.zone}"
+	)
+	By("releasing new settings during a conflict")
+	r.run(ctx, o, "kubectl scale deployment/web-prod --namespace shop-prod --replicas=2")
+	r.edit("base/kustomization.yaml", "zone=west", "zone=north")
+	Expect(r.try(ctx, o, release).stderr).To(ContainSubstring(".spec.replicas"))
+	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("west"))
+	r.edit("base/app.yaml", "replicas: 1", "replicas: 2")
+	r.run(ctx, o, release)
+	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("north"))
+
+	By("releasing new settings with a CPU limit below the request")
+	r.edit("base/kustomization.yaml", "zone=north", "zone=south")
+	r.edit(o.name+"/kustomization.yaml", "{memory: 96Mi}", "{cpu: 1m}")
+	Expect(r.try(ctx, o, release).stderr).To(ContainSubstring("resources.requests"))
+	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("north"))
+	r.edit(o.name+"/kustomization.yaml", "{cpu: 1m}", "{cpu: 1}")
+	r.run(ctx, o, release)
+	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("south"))
+	Expect(r.run(ctx, o, allZones).stdout).To(Equal("south"), "the last command should prune the old ConfigMaps")
+}
+
 // identities returns the UIDs of the objects that the move must not replace.
 func (r *repository) identities(ctx context.Context, o overlay) []string {
-	return strings.Fields(r.run(ctx, o, "kubectl rollout status deployments --namespace shop-prod >&2\n"+
+	r.run(ctx, o, "kubectl rollout status deployments --namespace shop-prod")
+	Eventually(func() string {
+		return r.run(ctx, o, "kubectl get pods --namespace shop-prod --output=jsonpath={..deletionTimestamp}").stdout
+	}).Should(BeEmpty())
+	return strings.Fields(r.run(ctx, o,
 		"kubectl get deployments,replicasets,pods,services,ingresses,poddisruptionbudgets --namespace shop-prod --output='jsonpath={.items[*].metadata.uid}'").stdout)
 }
 
@@ -136,6 +188,9 @@ var _ = DescribeTable("A kustomize repository moves over by the manual, and its 
 	before := map[overlay][]string{}
 	for _, o := range overlays {
 		r.run(ctx, o, applyOld)
+		if o == staging {
+			r.run(ctx, o, "kubectl set env deployment/web-prod --namespace shop-prod FIX=1")
+		}
 		before[o] = r.identities(ctx, o)
 	}
 
@@ -145,6 +200,10 @@ var _ = DescribeTable("A kustomize repository moves over by the manual, and its 
 		r.run(ctx, o, r.compare)
 		r.run(ctx, o, r.adopt)
 		ofChildren, ofObjects, _ := strings.Cut(r.preview, "\n")
+		if o == staging {
+			Expect(r.try(ctx, o, ofChildren).stdout).To(MatchRegexp(`(?m)^- +- name: FIX`))
+			r.repeatHotfix(o)
+		}
 		Expect(r.try(ctx, o, ofChildren).stdout).To(BeEmpty())
 		Expect(r.try(ctx, o, ofObjects).stdout).NotTo(MatchRegexp(`(?m)^diff .*/(apps|v1|networking|policy)\.`))
 		Expect(r.try(ctx, o, r.list).stdout).To(And(ContainSubstring("< deployment.apps/web-"), Not(MatchRegexp("peers|ingress|configmap"))))
@@ -176,6 +235,10 @@ var _ = DescribeTable("A kustomize repository moves over by the manual, and its 
 		running := r.run(ctx, o, "kubectl get -k ../old/prod"+specs).stdout
 		Expect(running).To(And(ContainSubstring("web:2"), ContainSubstring("west"), ContainSubstring("ADDED")))
 		Expect(r.run(ctx, o, "kubectl replace -k ../old/prod --dry-run=server"+specs).stdout).To(Equal(running))
+	}
+	Expect(r.run(ctx, staging, "kubectl set env deployment/web-prod --namespace shop-prod --list").stdout).To(ContainSubstring("FIX=1"))
+	if tool == "" {
+		r.pruneAfterHeldUpReleases(ctx, staging)
 	}
 },
 	Entry("with kubectl apply", ""),
