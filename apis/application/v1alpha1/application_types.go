@@ -411,8 +411,8 @@ type ApplicationSpec struct {
 	// changes a field that this spec also sets, for example by scaling the Deployment. Either way, their value stays, and
 	// status.conflicts lists the field.
 	//
-	// - Abort (default): stop updating that object until the conflict ends, so that no change is half applied. Your
-	// releases wait.
+	// - Abort (default): stop updating that object until the conflict ends, so your releases wait. The other objects are
+	// still updated: beside a blocked Deployment, the Service gets a new port at once.
 	//
 	// - Yield: skip the conflicting fields, and update the rest. The pods can then run a mix of the release and the other
 	// values. A field follows the spec again once its owner gives it up.
@@ -427,7 +427,8 @@ type ApplicationSpec struct {
 	// value, both policies protect it. Under both, the operator restores a field that a hotfix has removed.
 	//
 	// - Share (default): it stays protected. An outdated manifest cannot undo it, but your next change of that field
-	// conflicts too. The plugin's keep and resolve end this protection, except under Argo CD or Flux.
+	// conflicts too. The exception is a scale to zero, which has no owner, so an outdated manifest starts the pods again.
+	// The plugin's keep and resolve end the protection, except under Argo CD or Flux.
 	//
 	// - Absorb: the protection ends. Your next change of that field rolls out, but an outdated manifest undoes the hotfix.
 	//

@@ -9,8 +9,8 @@ import (
 // unadapted are the fields of the spec that were released with Kubernetes' descriptions and defaults, or that have
 // schemas of their own.
 var unadapted = []string{
-	"autoscaling", "deployment", "disruptionBudget", "env", "envFrom", "livenessProbe", "readinessProbe", "resources", "route",
-	"selector", "service", "startupProbe",
+	"additionalPorts", "autoscaling", "deployment", "disruptionBudget", "env", "envFrom", "livenessProbe", "readinessProbe",
+	"resources", "route", "selector", "service", "startupProbe",
 }
 
 // adaptBorrowedTypes adapts the schemas that controller-gen derives from Kubernetes' Go types.

@@ -97,6 +97,8 @@ spec:
                 description: additionalPorts lists further ports of the main container.
                   They follow spec.port, in the container and in the Service.
                 items:
+                  description: Port is a port of the main container, and optionally
+                    the port of the Service that forwards to it.
                   properties:
                     appProtocol:
                       description: appProtocol is the application protocol of the
@@ -106,6 +108,8 @@ spec:
                       type: string
                     name:
                       description: name is the name of the port in the container.
+                        While a new name rolls out, the Service targets the port by
+                        number.
                       maxLength: 15
                       nullable: true
                       type: string
@@ -117,7 +121,8 @@ spec:
                           && self.matches('[a-z]')
                     nodePort:
                       description: nodePort is the port on each node, for a Service
-                        of the type NodePort or LoadBalancer.
+                        of the type NodePort or LoadBalancer. If unset, Kubernetes
+                        chooses one.
                       format: int32
                       maximum: 65535
                       minimum: 1
@@ -130,7 +135,7 @@ spec:
                       minimum: 1
                       type: integer
                     protocol:
-                      description: protocol is TCP, UDP or SCTP.
+                      description: protocol is TCP, UDP or SCTP. Defaults to TCP.
                       maxLength: 4
                       nullable: true
                       type: string
@@ -140,7 +145,7 @@ spec:
                         rule: self in ["TCP", "UDP", "SCTP"]
                     servicePort:
                       description: servicePort is the port of the Service that forwards
-                        to this port.
+                        to this port. If unset, the port is only in the container.
                       format: int32
                       maximum: 65535
                       minimum: 1
@@ -148,7 +153,8 @@ spec:
                       type: integer
                     servicePortName:
                       description: servicePortName is the name of the port in the
-                        Service.
+                        Service. Defaults to name. An empty string leaves it unnamed,
+                        which only the single port of a Service can be.
                       maxLength: 63
                       nullable: true
                       type: string
@@ -1556,7 +1562,7 @@ spec:
                 description: |-
                   conflictPolicy decides whether releases continue during a conflict. A conflict arises when a person or a tool changes a field that this spec also sets, for example by scaling the Deployment. Either way, their value stays, and status.conflicts lists the field.
 
-                  - Abort (default): stop updating that object until the conflict ends, so that no change is half applied. Your releases wait.
+                  - Abort (default): stop updating that object until the conflict ends, so your releases wait. The other objects are still updated: beside a blocked Deployment, the Service gets a new port at once.
 
                   - Yield: skip the conflicting fields, and update the rest. The pods can then run a mix of the release and the other values. A field follows the spec again once its owner gives it up.
 
@@ -2254,7 +2260,7 @@ spec:
                 description: |-
                   hotfixPolicy decides whether a hotfix stays protected after you have copied its value into this spec. A hotfix is a direct change, for example of the Deployment, with kubectl, oc, k9s or a known web console. Until you copy a changed value, both policies protect it. Under both, the operator restores a field that a hotfix has removed.
 
-                  - Share (default): it stays protected. An outdated manifest cannot undo it, but your next change of that field conflicts too. The plugin's keep and resolve end this protection, except under Argo CD or Flux.
+                  - Share (default): it stays protected. An outdated manifest cannot undo it, but your next change of that field conflicts too. The exception is a scale to zero, which has no owner, so an outdated manifest starts the pods again. The plugin's keep and resolve end the protection, except under Argo CD or Flux.
 
                   - Absorb: the protection ends. Your next change of that field rolls out, but an outdated manifest undoes the hotfix.
 
