@@ -55,8 +55,9 @@ oneTimeFieldManagers: []
 extraArgs: []
 
 rbac:
-  # Adds Applications to the built-in roles view, edit and admin. With false, bind your users to the ClusterRole
-  # application-operator-view or application-operator-edit.
+  # Adds Applications to the built-in roles view, edit and admin. With false, bind all your users to the ClusterRole
+  # application-operator-view. Editors need application-operator-edit as well, which alone cannot read.
+  # With routes.enabled, also bind them to application-operator-view-routes.
   aggregateClusterRoles: true
 
 crds:
