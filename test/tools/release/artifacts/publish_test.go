@@ -56,7 +56,7 @@ done`)},
 	attached := contents(t, filepath.Join(root, "attached"))
 	notes := attached["notes"]
 	for _, command := range []string{
-		"kubectl apply", "helm upgrade --install", "oci://registry.example/owner/name/charts/application-operator",
+		"kubectl apply", "helm upgrade --install", "`oci://registry.example/owner/name/charts`", "upgrade.md#to-a-published-release",
 		"kubectl krew uninstall", "kubectl krew install", "curl", "gh attestation verify", "=git.example/Owner/Name@" + r.version,
 	} {
 		g.Expect(notes).To(ContainSubstring(command))
