@@ -166,6 +166,14 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	r.run(ctx, o, release)
 	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("south"))
 	Expect(r.run(ctx, o, allZones).stdout).To(Equal("south"), "the last command should prune the old ConfigMaps")
+
+	By("releasing new settings while a hotfix of envFrom is yielded")
+	const hotfix = `[{"op": "add", "path": "/spec/template/spec/containers/0/envFrom/-", "value": {"secretRef": {"name": "fix"}}}]`
+	r.run(ctx, o, "kubectl patch deployment/web-prod --namespace shop-prod --type=json --patch='"+hotfix+"'")
+	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  conflictPolicy: Yield\n")
+	r.edit("base/kustomization.yaml", "zone=south", "zone=east")
+	Expect(r.try(ctx, o, release).stdout).To(ContainSubstring("FieldsYielded"))
+	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("south"))
 }
 
 // identities returns the UIDs of the objects that the move must not replace.
