@@ -1,7 +1,6 @@
 package monitoring
 
 import (
-	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -138,8 +137,6 @@ func TestRulesAndDashboardUseOnlyExistingMetrics(t *testing.T) {
 // metricsOf returns the names of the metrics of a query, which must be valid.
 func metricsOf(t *testing.T, query string) []string {
 	t.Helper()
-	// Replace Grafana's variables with a sample duration and label value.
-	query = strings.NewReplacer("$__rate_interval", "5m", "$namespace", ".*").Replace(query)
 	expr, err := parser.NewParser(parser.Options{}).ParseExpr(query)
 	if err != nil {
 		t.Fatalf("%s: %v", query, err)
@@ -152,29 +149,6 @@ func metricsOf(t *testing.T, query string) []string {
 		return nil
 	})
 	return names
-}
-
-func dashboardQueries(t *testing.T) []string {
-	t.Helper()
-	var dashboard struct {
-		Panels []struct {
-			Title   string
-			Targets []struct{ Expr string }
-		}
-	}
-	if err := json.Unmarshal(read(t, component+"/dashboard.json"), &dashboard); err != nil {
-		t.Fatal(err)
-	}
-	var queries []string
-	for _, panel := range dashboard.Panels {
-		if panel.Title == "" || len(panel.Targets) == 0 {
-			t.Errorf("a panel %q with %d queries", panel.Title, len(panel.Targets))
-		}
-		for _, target := range panel.Targets {
-			queries = append(queries, target.Expr)
-		}
-	}
-	return queries
 }
 
 func readRules(t *testing.T) ruleGroups {
