@@ -44,6 +44,41 @@ func TestFieldsThatBlockOneDesiredFieldShareAQuestion(t *testing.T) {
 	expectEqual(t, "the number of shown fields", fmt.Sprint(strings.Count(prompts.String(), "    Live ")), "2")
 }
 
+// askAbout answers the questions on the conflicts that a partial Deployment causes. It also returns the questions.
+func askAbout(t *testing.T, o *options, theirs, answers string) (*decisions, string) {
+	t.Helper()
+	var prompts bytes.Buffer
+	o.factory = cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(answers), Out: &prompts, ErrOut: &prompts})
+	d := &decisions{options: o}
+	child := childtest.New(t).Overwrite("kubectl", theirs).Child(childtest.Spec)
+	if err := d.ask(t.Context(), childtest.StateOf(t, child)); err != nil {
+		t.Fatalf("%v:\n%s", err, &prompts)
+	}
+	return d, prompts.String()
+}
+
+func TestQuestionShowsAVariableOnlyWithoutRedact(t *testing.T) {
+	const theirs = "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: password}]}]}}}"
+	for _, redact := range []bool{false, true} {
+		_, questions := askAbout(t, &options{redact: redact}, theirs, "s\n")
+		if isShown := strings.Contains(questions, "password"); isShown == redact {
+			t.Errorf("with --redact=%t, the value is shown: %t\n%s", redact, isShown, questions)
+		}
+	}
+}
+
+func TestOnlyASingleCapitalLetterAnswersAllQuestions(t *testing.T) {
+	for answer, want := range map[string]string{
+		"t":    childtest.Replicas,
+		"Take": childtest.Replicas,
+		"TAKE": childtest.Replicas,
+		"T":    childtest.Replicas + " " + childtest.Image,
+	} {
+		d, _ := askAbout(t, &options{}, childtest.Theirs, answer+"\ns\n")
+		expectEqual(t, "after "+answer+", the list of fields to take", strings.Join(d.take.Fields[appobject.Deployment], " "), want)
+	}
+}
+
 func expectEqual(t *testing.T, name, got, want string) {
 	t.Helper()
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -9,16 +9,24 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 func TestCautionsFollowTheSituation(t *testing.T) {
 	const rest = "replicas: 3, args: [ours], env: [{name: A, value: ours}]"
+	const exposed = "port: 80, expose: ClusterIP"
+	const sticky = exposed + ", service: {spec: {sessionAffinity: ClientIP}}"
 	for name, tc := range map[string]struct {
 		spec                              string
 		hasHotfix, isStopped, isUnderFlux bool
+		// liveService is the part of an earlier spec from which the live Service was applied, if there is one.
+		liveService string
 		// want has a part of each caution, in which "|" separates the text from the command.
 		want []string
 	}{
@@ -29,6 +37,13 @@ func TestCautionsFollowTheSituation(t *testing.T) {
 		"a held-back command under Flux": {
 			spec: "image: ours, command: [new]", hasHotfix: true, isUnderFlux: true,
 			want: []string{"only in Git", "revert it in Git"},
+		},
+		"a held-back change of the Service": {
+			spec: "image: ours, " + sticky, liveService: exposed, hasHotfix: true,
+			want: []string{"apply the whole previous manifest instead."},
+		},
+		"a Service that is up to date": {
+			spec: "image: ours, " + exposed, liveService: exposed, hasHotfix: true,
 		},
 		"a stopped release":             {spec: "image: ours", isStopped: true, want: []string{"3 replicas starts ours again."}},
 		"a stopped release under Yield": {spec: "image: ours, conflictPolicy: Yield", isStopped: true, want: []string{"starts ours again."}},
@@ -44,7 +59,10 @@ func TestCautionsFollowTheSituation(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			world := childtest.New(t).Update("kubectl-edit", func(deployment map[string]any) {
+			world := childtest.New(t)
+			earlier := "{image: ours, " + rest + ", " + tc.liveService + "}"
+			world.Reconcile(earlier)
+			world.Update("kubectl-edit", func(deployment map[string]any) {
 				if tc.isStopped {
 					_ = unstructured.SetNestedField(deployment, int64(0), "spec", "replicas")
 				}
@@ -57,6 +75,9 @@ func TestCautionsFollowTheSituation(t *testing.T) {
 			s.Deployment = &appsv1.Deployment{}
 			if err := runtime.DefaultUnstructuredConverter.FromUnstructured(s.Children[0].Live.Object, s.Deployment); err != nil {
 				t.Fatal(err)
+			}
+			if tc.liveService != "" {
+				s.Children = append(s.Children, serviceOf(t, s.App, world.Application(earlier)))
 			}
 			if tc.isUnderFlux {
 				s.App.Labels = map[string]string{"kustomize.toolkit.fluxcd.io/name": "shop"}
@@ -71,4 +92,26 @@ func TestCautionsFollowTheSituation(t *testing.T) {
 			}
 		})
 	}
+}
+
+// serviceOf returns the Service of an Application, as the operator has applied it for an earlier spec.
+func serviceOf(t *testing.T, app, earlier *v1alpha1.Application) *children.Child {
+	t.Helper()
+	intent, err := children.DesiredIntent(earlier, appobject.Service)
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := fieldserver.New(appobject.TypesOf(appobject.Service), appobject.Service.GroupVersionKind())
+	if err := server.ApplyObject(v1alpha1.FieldManager, intent.Object()); err != nil {
+		t.Fatal(err)
+	}
+	live, err := server.Live()
+	if err != nil {
+		t.Fatal(err)
+	}
+	child, err := children.New(app, appobject.Service, live)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return child
 }
