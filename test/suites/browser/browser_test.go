@@ -88,8 +88,8 @@ func filters(t *testing.T, w *world, tab context.Context, address string) {
 	}
 	w.apply(t, "invalid", "{image: registry.example/odd, deployment: {spec: {strategy: {type: Sometimes}}}}")
 	do(t, tab, chromedp.EmulateViewport(1280, 1000), chromedp.Navigate(address), chromedp.WaitVisible(`//a[.="many-299"]`),
-		chromedp.WaitVisible(`//tr[.//a[.="invalid"]][td[.="Failed"][@class="bad"]]//b[.="Invalid"]`),
-		chromedp.WaitVisible(`//tr[.//a[.="many-0"]]/td[.="Paused"][@class="passing"]`),
+		chromedp.WaitVisible(`//tr[.//a[.="invalid"]]/td[2][.="Invalid"][@class="cause bad"]`),
+		chromedp.WaitVisible(`//tr[.//a[.="many-0"]]/td[2][.="paused"][@class="cause passing"]`),
 		chromedp.WaitVisible(`//ul[@id="totals"]/li[@class="bad"][.="4 need attention"]`))
 	picture(t, tab, "list-300")
 	if cluster := evaluate[string](t, tab, `document.getElementById("cluster").textContent`); cluster == "" {
@@ -139,6 +139,10 @@ func keepsUp(t *testing.T, w *world, tab context.Context, address string) {
 	if want := []string{"spec:", "replicas: 4", "template:", "spec:", "containers:", "- name: app", "image: nginx:1.30"}; !slices.Equal(lines, want) {
 		t.Errorf("the filter for conflicts shows %q, not %q", lines, want)
 	}
+
+	// A new manager changes the page's style, which must cause no message of the Content Security Policy.
+	w.kubectl(t, "label", "deployment/web", "reviewed=yes", "--field-manager=newcomer")
+	do(t, tab, chromedp.WaitVisible(`//label[contains(., "newcomer")]`))
 }
 
 // open starts a browser, or skips the test if there is none.

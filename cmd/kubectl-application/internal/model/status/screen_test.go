@@ -1,0 +1,104 @@
+package status
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+func reportAfter(changes ...func(*state.State)) *Report {
+	s := statustest.State(nil)
+	for _, change := range changes {
+		change(s)
+	}
+	return New(shell.Target{}, s, nil)
+}
+
+func TestScreenOmitsTheEventsOfPastStates(t *testing.T) {
+	isShown := map[string]bool{
+		"PodsFailing": false, "SelectorMismatch": false, "PortWithoutTarget": false,
+		"RolledBack": true, "Restored": true, "FieldsRemoved": true, "DefinitionOutdated": true, "SyncLoadBalancerFailed": true,
+	}
+	// The manual lists the reasons of Ready and Synced.
+	page, err := os.ReadFile("../../../../../deploy/docs/reference/status.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	sections := regexp.MustCompile(`(?s)\n## Ready\n.*\n## Reachable\n`).Find(page)
+	rows := regexp.MustCompile("(?m)^\\| `(\\w+)`").FindAllSubmatch(sections, -1)
+	if len(rows) == 0 {
+		t.Fatal("found no reason in the manual")
+	}
+	for _, row := range rows {
+		isShown[string(row[1])] = false
+	}
+	delete(isShown, v1alpha1.ReasonTerminating) // it has no Event
+
+	for reason, want := range isShown {
+		r := reportAfter(func(s *state.State) { s.Events = []corev1.Event{{Reason: reason, Message: "It has happened"}} })
+		if got := len(r.NotableEvents) > 0; got != want {
+			t.Errorf("%s: the screen shows the Event: %t, want %t", reason, got, want)
+		}
+		if len(r.Events) != 1 {
+			t.Errorf("%s: JSON has the Events %v, want that one", reason, r.Events)
+		}
+	}
+}
+
+func TestVerdictNamesAWaitAsSuch(t *testing.T) {
+	unready := func(s *state.State) {
+		s.Deployment = fixture.Deployment(fixture.Counts(3, 3, 2))
+		s.Deployment.Status.Conditions[0].LastUpdateTime.Time = statustest.Now.Add(-time.Hour)
+		s.Pods = []corev1.Pod{pod("web-a", corev1.PodRunning, nil, running)}
+		s.PodsReadAt = statustest.Now
+	}
+	besideOldPods := func(s *state.State) { s.Deployment = fixture.Deployment(fixture.Counts(4, 1, 3)) }
+	withoutOldPods := func(s *state.State) { s.Deployment.Status.Conditions[0].Reason = "ReplicaSetUpdated" }
+	for name, tc := range map[string]struct {
+		report *Report
+		want   string
+	}{
+		"a slow start":                      {reportAfter(unready, besideOldPods), "is rolling out: ProbeFailing"},
+		"a slow start under Recreate":       {reportAfter(unready, withoutOldPods), "is rolling out: ProbeFailing"},
+		"a failing probe after the rollout": {reportAfter(unready), "reports ProbeFailing"},
+		"a restore":                         {reportAfter(statustest.NotSynced("Progressing", "")), "is waiting for Velero to restore its objects"},
+	} {
+		if got := tc.report.Verdict.Sentence; !strings.HasSuffix(got, "/web "+tc.want) {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestAServiceThatAwaitsItsAdoptionIsNotCalledMissing(t *testing.T) {
+	r := reportAfter(
+		statustest.NotSynced(v1alpha1.ReasonResourceExists, "Service web exists already"),
+		withCondition(v1alpha1.ConditionReachable, metav1.ConditionFalse, v1alpha1.ReasonServiceMissing, "Service web does not exist"))
+	if diff := cmp.Diff([]string{"Service web exists already"}, r.Explanations); diff != "" {
+		t.Errorf("the explanations differ (-want +got):\n%s", diff)
+	}
+	if got := r.Service(); got != "" {
+		t.Errorf("got the summary %q of the Service, want none", got)
+	}
+}
+
+func TestACutOffServiceIsDatedByItsOwnCondition(t *testing.T) {
+	since := statustest.Now.Add(-time.Minute)
+	r := reportAfter(
+		withCondition(v1alpha1.ConditionReachable, metav1.ConditionFalse, v1alpha1.ReasonPortWithoutTarget, "It says why"),
+		func(s *state.State) { s.App.Status.Conditions[1].LastTransitionTime.Time = since })
+	if !r.VerdictSince.Time.Equal(since) {
+		t.Errorf("got %v, want %v", r.VerdictSince, since)
+	}
+}
