@@ -59,6 +59,14 @@ func (p *Progress) showFailure(result string, v rollout.Verdict, pods []rollout.
 	p.beginParagraph(p.ErrOut)
 	p.ErrOut.Text(strings.TrimSpace(fmt.Sprintf("error: %s %s: %s", p, result, v.Timeout)))
 	p.ErrOut.Detail(asLine(cmp.Or(v.Brief, v.Message)))
+	if v.Timeout == "" {
+		return
+	}
+
+	// A timeout alone names no cause, and the pods' details may have left the screen.
+	for _, pod := range pods {
+		p.ErrOut.Hanging("  ", "    ", asText(pod.Heading))
+	}
 }
 
 func (p *Progress) beginParagraph(screen cli.Screen) {
