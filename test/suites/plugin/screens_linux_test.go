@@ -51,6 +51,9 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		expectScreen(ctx, "conflicts", "conflicts checkout")
 		expectScreen(ctx, "conflicts-redacted", "conflicts checkout --redact")
 		expectScreen(ctx, "conflicts-at-zero", "conflicts mailer")
+		expectScreen(ctx, "conflicts-list", "conflicts")
+		expectScreen(ctx, "conflicts-list-redacted", "conflicts --redact")
+		expectScreen(ctx, "status-wide", "status --output=wide")
 		expectScreen(ctx, "wait", "wait web")
 		expectScreen(ctx, "wait-bad-image", "wait search --timeout=3s")
 		expectScreen(ctx, "wait-conflict", "wait checkout")
@@ -68,6 +71,44 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		By("handing the replica count to another manager")
 		expectScreen(ctx, "give", "give web --field=.spec.replicas --to=scaler", "y")
 		expectScreen(ctx, "transfer", "transfer deployment/web --from=scaler --to=keda", "y")
+	})
+
+	It("from an outage under Recreate and a hotfix to their recovery", func(ctx SpecContext) {
+		const name = "ledger-sync-worker"
+		const recreate = "strategy: {type: Recreate}, service: {spec: {clusterIP: 10.96.0.10}}" // the address sets a column's width
+		status := func(ctx context.Context) string { return plugin(ctx, "status", name).stdout }
+		expectScreen(ctx, "status-none", "status")
+		expectScreen(ctx, "render-name", "render web")
+		releaseImage(ctx, "2.14.0", recreate, name)
+		Eventually(ctx, status).Should(ContainSubstring("2/2 endpoints"))
+		expectScreen(ctx, "tree", "tree "+name)
+
+		By("releasing a bad image, and then a good one")
+		applyNamed(ctx, name, shopSpec("registry.eu-west-1.example/commerce/"+cluster.BrokenImage+":2.15.0", recreate+", progressDeadlineSeconds: 3"))
+		Eventually(ctx, namedApp(name).read).Should(HaveField("Status.Message", MatchRegexp("ImagePullBackOff.*deadline")))
+		Eventually(ctx, status).Should(MatchRegexp(`(?s)0/0 endpoints.*2 pods: `))
+		expectScreen(ctx, "status-outage", "status "+name)
+		succeeds(ctx, "rollback", name, "--dry-run=server")
+		releaseImage(ctx, "2.15.1", recreate, name)
+		Eventually(ctx, status).Should(ContainSubstring("2/2 endpoints"))
+		expectScreen(ctx, "status-recovered", "status "+name)
+
+		By("keeping a hotfix")
+		changeAndAwaitConflicts(ctx, name, 1, "scale", "--replicas=3")
+		succeeds(ctx, "keep", name, "--all", "--yes")
+		succeeds(ctx, "wait", name)
+		Eventually(ctx, status).Should(ContainSubstring("3/3 endpoints"))
+		expectScreen(ctx, "status-after-keep", "status "+name)
+	})
+
+	It("for the prediction of an apply", func(ctx SpecContext) {
+		const file = "testdata/screens/invoices.yaml"
+		mustKubectl(ctx, "apply", "--server-side", "--field-manager=pipeline", "--filename="+file)
+		mustKubectl(ctx, "set", "image", "deployment/invoice-renderer", "app="+longRepository+":2.14.1")
+		mustKubectl(ctx, "set", "env", "deployment/invoice-renderer", "DATABASE_URL=postgres://standby.orders-db.example:5432/invoices")
+		mustKubectl(ctx, "rollout", "status", "deployment/invoice-renderer")
+		expectScreen(ctx, "conflicts-file", "conflicts --field-manager=pipeline -f "+file)
+		expectScreen(ctx, "conflicts-file-redacted", "conflicts --field-manager=pipeline --redact -f "+file)
 	})
 
 	It("from an import to a second adoption", func(ctx SpecContext) {
@@ -89,6 +130,17 @@ var _ = It("The manual's list of conflicts is the one that a terminal shows", fu
 	mustKubectl(ctx, "set", "image", "deployment/web", "app=shop:1.0.1")
 	command := blocksOf("deploy/docs/reference/conflicts.md", "## Listing conflicts")[0].Commands[0]
 	screen := inTerminal(ctx, strings.TrimPrefix(command.Script, "kubectl application "))
+	Expect(command.Missing(strings.ReplaceAll(screen, namespace, "shop"))).To(BeEmpty())
+})
+
+var _ = It("The manual's check of a Helm upgrade is the one that a terminal shows", func(ctx SpecContext) {
+	rendered := "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, labels: {app.kubernetes.io/managed-by: Helm}, " +
+		"annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: " + namespace + "}}, data: {level: info}}"
+	Expect(env.ApplyYAML(ctx, "helm", namespace, rendered)).To(Succeed())
+	mustKubectl(ctx, "patch", "configmap/settings", "--field-manager=kubectl-edit", "--patch=data: {level: debug}")
+	command := blocksOf("deploy/docs/helm-upgrade.md", "# Check a Helm upgrade")[0].Commands[0]
+	_, arguments, _ := strings.Cut(command.Script, "| kubectl application ")
+	screen := inTerminal(ctx, strings.Replace(arguments, "-f -", "-f "+writeFile(rendered), 1))
 	Expect(command.Missing(strings.ReplaceAll(screen, namespace, "shop"))).To(BeEmpty())
 })
 
@@ -121,7 +173,9 @@ func changeAndAwaitConflicts(ctx context.Context, name string, conflicts int, ar
 
 var (
 	shownAge     = regexp.MustCompile(`\b(\d+m)?\d+[sm]( ago *|   +)`)
-	shownPod     = regexp.MustCompile(`search-\w+-\w{5}`)
+	shownLastAge = regexp.MustCompile(`(?m) {3}(\d+m)?\d+[sm]$`)
+	shownPod     = regexp.MustCompile(`(search|worker)-\w{6,10}-\w{5}`)
+	shownHash    = regexp.MustCompile(`(ReplicaSet/\S+-)\w+`)
 	shownAddress = regexp.MustCompile(`10\.96\.\d+\.\d+`)
 )
 
@@ -129,7 +183,9 @@ var (
 func expectScreen(ctx context.Context, name, arguments string, answers ...string) {
 	GinkgoHelper()
 	screen := inTerminal(ctx, arguments, answers...)
-	screen = shownPod.ReplaceAllString(screen, "search-6949fbb9f5-5pt99")
+	screen = shownPod.ReplaceAllString(screen, "$1-6949fbb9f5-5pt99")
+	screen = shownLastAge.ReplaceAllString(screen, "   45s")
+	screen = shownHash.ReplaceAllString(screen, "${1}6949fbb9f5")
 	screen = shownAddress.ReplaceAllString(screen, "10.96.0.10")
 	screen = shownAge.ReplaceAllStringFunc(screen, func(age string) string {
 		fixed := "45s"

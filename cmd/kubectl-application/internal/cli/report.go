@@ -119,3 +119,12 @@ func (o *ReportOptions) client(args []string) (*kube.Client, error) {
 	}
 	return o.Factory.Client()
 }
+
+// ReportNoneFound says that the list of Applications is empty. It names the namespace, which is the usual mistake.
+func (o *ReportOptions) ReportNoneFound(c *kube.Client) {
+	if o.AllNamespaces {
+		o.Factory.ErrScreen().Line("No Applications found.")
+		return
+	}
+	o.Factory.ErrScreen().Line("No Applications found in " + c.Namespace + " namespace.")
+}

@@ -42,7 +42,7 @@ func (o *options) showPrediction(ctx context.Context, c *kube.Client) error {
 	if err := p.PrintPrediction(prediction); err != nil {
 		return err
 	}
-	conflictview.PrintCoverage(o.Factory.ErrOut, prediction, c.Namespace)
+	conflictview.PrintCoverage(o.Factory.ErrScreen(), prediction, c.Namespace)
 	if failed == nil && len(problems) > 0 {
 		return cli.Found()
 	}

@@ -124,7 +124,7 @@ func (c *Conflict) owners() string {
 	names := make([]string, 0, len(c.Owners))
 	for _, owner := range c.Owners {
 		if owner.Identity() == managedfields.ScaledToZero {
-			names = append(names, words.ScaledToZeroOwner)
+			names = append(names, "no recorded owner (left by a scale to zero)")
 			continue
 		}
 		names = append(names, fmt.Sprintf("%q", owner.Manager))

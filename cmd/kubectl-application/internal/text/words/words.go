@@ -19,7 +19,7 @@ import (
 )
 
 // ScaledToZeroOwner describes the pseudo-manager managedfields.ScaledToZero in messages.
-const ScaledToZeroOwner = "no recorded owner (left by a scale to zero)"
+const ScaledToZeroOwner = "nobody (scaled to zero)"
 
 // AutoscalerWarning is the warning for a user who takes the replica count from a HorizontalPodAutoscaler.
 const AutoscalerWarning = `A HorizontalPodAutoscaler sets the number of replicas, and will do so again: delete it first, or keep the live value, ` +
@@ -55,7 +55,7 @@ func ShortManagers(managers ...managedfields.Manager) string {
 		}
 		switch {
 		case m == managedfields.ScaledToZero:
-			names = append(names, "an unrecorded owner")
+			names = append(names, ScaledToZeroOwner)
 		case m == managedfields.Applier(v1alpha1.FieldManager):
 			names = append(names, "the operator")
 		case m.Subresource != "":

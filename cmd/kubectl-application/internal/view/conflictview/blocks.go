@@ -2,10 +2,10 @@ package conflictview
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -35,28 +35,29 @@ func WriteObjects(screen cli.Screen, all []conflicts.Conflict, limit int, now ti
 // WriteBlocks prints the block of each conflict.
 func WriteBlocks(screen cli.Screen, all []conflicts.Conflict, now time.Time) {
 	for i := range all {
-		c := &all[i]
-		wholeDesired, wholeLive := wholeValues(c)
-		desired, live := shorten(wholeDesired, wholeLive, maxInBlock)
-		facts := []cli.Fact{{Label: "Live", Value: live}, {Label: "Application", Value: desired}}
-		if c.Excludes != "" { // the Application's value is that of another field
-			facts = append(facts, cli.Fact{Label: "  in", Value: c.Excludes})
-		}
-		for _, owner := range c.Owners {
-			facts = append(facts, cli.Fact{Label: "Owner", Value: describeOwner(owner, now)})
-		}
-		screen.Field(c.Field, facts...)
-		if desired != wholeDesired || live != wholeLive {
-			screen.Line("    The command conflicts shows the whole values with -o yaml.")
-		}
+		writeBlock(screen, &all[i], "Application", now)
+	}
+}
+
+// writeBlock prints a field with both its values, its owners and further facts.
+func writeBlock(screen cli.Screen, c *conflicts.Conflict, desiredLabel string, now time.Time, further ...cli.Fact) {
+	wholeDesired, wholeLive := wholeValues(c)
+	desired, live := shorten(wholeDesired, wholeLive, maxInBlock)
+	facts := []cli.Fact{{Label: "Live", Value: live}, {Label: desiredLabel, Value: desired}}
+	if c.Excludes != "" { // the desired value is that of another field
+		facts = append(facts, cli.Fact{Label: "  in", Value: c.Excludes})
+	}
+	for _, owner := range c.Owners {
+		facts = append(facts, cli.Fact{Label: "Owner", Value: describeOwner(owner, now)})
+	}
+	screen.Field(c.Field, append(facts, further...)...)
+	if desired != wholeDesired || live != wholeLive {
+		screen.Line("    The command conflicts shows the whole values with -o yaml.")
 	}
 }
 
 func describeOwner(owner conflicts.Owner, now time.Time) string {
 	name := Owner(owner)
-	if owner.Identity() == managedfields.ScaledToZero {
-		name = "not recorded"
-	}
 	if owner.Since == nil {
 		return name
 	}
@@ -84,8 +85,25 @@ func ListCautions(screen cli.Screen, cautions []conflicts.Caution) {
 	}
 }
 
-// writeOne prints the conflicts of one Application as blocks, and then their remedies.
-func writeOne(screen cli.Screen, report conflicts.Report, now time.Time) {
+// writeAll prints each Application that has conflicts. Several get a common headline.
+func writeAll(screen cli.Screen, found []conflicts.Report, now time.Time) {
+	affected := slices.DeleteFunc(slices.Clone(found), func(report conflicts.Report) bool { return len(report.Conflicts) == 0 })
+	if len(affected) == 1 {
+		writeOne(screen, affected[0], "deploy/docs/conflicts.md shows how to end this through your manifest alone.", now)
+		return
+	}
+	screen.Textf("%d Applications have conflicts.", len(affected))
+	for _, report := range affected {
+		screen.Blank()
+		writeOne(screen, report, "", now)
+	}
+
+	// --watch keeps the last paragraph of a long screen, so that must not be the commands of an Application that it has left out.
+	screen.Paragraphs("deploy/docs/conflicts.md shows how to end each through your manifest alone.")
+}
+
+// writeOne prints the conflicts of one Application as blocks, a pointer to the manual unless that is empty, and the remedies.
+func writeOne(screen cli.Screen, report conflicts.Report, manual string, now time.Time) {
 	first := &report.Conflicts[0]
 	verb := "has"
 	if report.IsBlocked {
@@ -98,7 +116,7 @@ func writeOne(screen cli.Screen, report conflicts.Report, now time.Time) {
 	}
 	screen.Paragraphs(report.Message)
 	writeWarnings(screen, report)
-	screen.Paragraphs("deploy/docs/conflicts.md shows how to end this through your manifest alone.")
+	screen.Paragraphs(manual)
 	screen.Blank()
 	for _, command := range report.Commands {
 		screen.Command(command[0], command[1])

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts/conflictstest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -124,6 +126,28 @@ func TestConflictOutputIsEscaped(t *testing.T) {
 	}
 	if table := render(t, found, Table); strings.Count(table, "\n") != 2 {
 		t.Errorf("one conflict has several lines:\n%s", table)
+	}
+}
+
+func TestBlocksInATerminalAreEscaped(t *testing.T) {
+	for _, odd := range []string{"\x1b[2J", "a\nb", "\u202e"} {
+		c := conflicts.Conflict{
+			Namespace: odd, Application: odd, Name: odd, Field: odd, Live: odd, Desired: odd,
+			Owners: []conflicts.Owner{{Manager: odd, Operation: "Update"}},
+		}
+		report := conflicts.Report{Conflicts: []conflicts.Conflict{c, {Name: "another"}}}
+		object := conflicts.ObjectPrediction{Problems: report.Conflicts, Summary: []string{odd}}
+		var out strings.Builder
+		p := &Printer{Out: &out, Format: Wide, Namespaces: true, Terminal: cli.Terminal{IsTerminal: true, Width: 80}}
+		if err := p.Print([]conflicts.Report{report, report}); err != nil {
+			t.Fatal(err)
+		}
+		if err := p.PrintPrediction(&conflicts.Prediction{Objects: []conflicts.ObjectPrediction{object}}); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(out.String(), odd) {
+			t.Errorf("the output has %q unescaped:\n%s", odd, encode.EscapeLines(out.String()))
+		}
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
@@ -31,7 +31,10 @@ func (p *Printer) PrintPrediction(prediction *conflicts.Prediction) error {
 		}
 		return encode.Write(p.Out, p.Format, document)
 	}
-	if len(problems) > 0 {
+	screen := cli.Screen{Out: p.Out, Terminal: p.Terminal}.UnwrappedInPipe()
+	hasBlocks := screen.IsTerminal && p.Format == Wide
+	hasTable := len(problems) > 0 && !hasBlocks
+	if hasTable {
 		if err := table.Write(p.Out, p.Terminal, p.predictionRows(problems)...); err != nil {
 			return err
 		}
@@ -39,22 +42,43 @@ func (p *Printer) PrintPrediction(prediction *conflicts.Prediction) error {
 	if p.Format == Table {
 		return nil
 	}
+
+	// Each section begins with an empty line, which the first one needs only below the table.
 	var b strings.Builder
+	screen.Out = &b
 	for i := range prediction.Objects {
-		writeAdvice(&b, prediction.Objects[i].Summary, prediction.Objects[i].ProblemAdvice)
+		object := &prediction.Objects[i]
+		writeTitles(screen, object.Summary...)
+		if hasBlocks {
+			p.writePredictedFields(screen, object.Problems)
+		}
+		writeAdvice(screen, object.ProblemAdvice)
 	}
 	for i := range prediction.Objects {
 		if object := &prediction.Objects[i]; len(object.Notes) > 0 {
-			title := fmt.Sprintf("Note: %s has %s of other managers that the manifest lacks", object.Notes[0].Reference(), words.Count(len(object.Notes), "field"))
-			writeAdvice(&b, []string{title}, object.NoteAdvice)
+			fields := words.Count(len(object.Notes), "field")
+			writeTitles(screen, fmt.Sprintf("Note: %s has %s of other managers that the manifest lacks", object.Notes[0].Reference(), fields))
+			writeAdvice(screen, object.NoteAdvice)
 		}
 	}
 	text := b.String()
-	if len(problems) == 0 {
+	if !hasTable {
 		text = strings.TrimPrefix(text, "\n")
 	}
 	_, err := io.WriteString(p.Out, text)
 	return err
+}
+
+// writePredictedFields prints a block for each field of one object.
+func (p *Printer) writePredictedFields(screen cli.Screen, problems []conflicts.Conflict) {
+	for i := range problems {
+		c := &problems[i]
+		facts := []cli.Fact{{Label: "Result", Value: effectLabels[c.Effect]}}
+		if p.Namespaces && c.Namespace != "" {
+			facts = append(facts, cli.Fact{Label: "Namespace", Value: c.Namespace})
+		}
+		writeBlock(screen, c, "Wanted", p.Now, facts...)
+	}
 }
 
 // predictionRows returns a header, and a row for each owner of each field.
@@ -64,7 +88,7 @@ func (p *Printer) predictionRows(problems []conflicts.Conflict) (rows [][]table.
 		if len(problem.Owners) == 0 {
 			problem.Owners = []conflicts.Owner{{}}
 		}
-		ofField := Rows([]conflicts.Conflict{problem}, p.Now, FromNamespace)
+		ofField := p.rows([]conflicts.Conflict{problem}, FromNamespace)
 		if i == 0 {
 			rows = append(rows, append(ofField[0], table.Cell{Text: "RESULT"}))
 		}
@@ -82,26 +106,29 @@ func (p *Printer) predictionRows(problems []conflicts.Conflict) (rows [][]table.
 	return rows
 }
 
-func writeAdvice(b *strings.Builder, titles []string, all []conflicts.Advice) {
+func writeTitles(screen cli.Screen, titles ...string) {
 	if len(titles) > 0 {
-		b.WriteString("\n")
+		screen.Blank()
 	}
 	for _, title := range titles {
-		b.WriteString(printable.Text(title) + "\n")
+		screen.Text(title)
 	}
+}
+
+func writeAdvice(screen cli.Screen, all []conflicts.Advice) {
 	for _, advice := range all {
-		b.WriteString("\n")
+		screen.Blank()
 		for _, field := range advice.Fields {
-			b.WriteString("  " + printable.Text(field) + "\n")
+			screen.Line("  " + field)
 		}
 		for n, resolution := range advice.Resolutions {
-			lead := "Or: "
+			lead := "    Or: "
 			if n == 0 {
-				lead = ""
+				lead = "    "
 			}
-			b.WriteString("    " + lead + printable.Text(resolution.Description) + ".\n")
+			screen.Hanging(lead, "    ", resolution.Description+".")
 			for _, command := range resolution.Commands {
-				b.WriteString("      " + command + "\n")
+				fmt.Fprintln(screen.Out, "      "+command) // it is quoted for the shell, and can have several lines
 			}
 		}
 	}
@@ -110,16 +137,16 @@ func writeAdvice(b *strings.Builder, titles []string, all []conflicts.Advice) {
 // PrintCoverage names the manifests that were not compared and the fields that were ignored. Its last line says how
 // certain the result is, and begins with the verdict if there is neither a problem nor an error. Namespace is the one of
 // the manifests that name none.
-func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace string) {
+func PrintCoverage(screen cli.Screen, prediction *conflicts.Prediction, namespace string) {
 	reasons := map[toolapply.SkipReason]int{}
 	for _, skipped := range prediction.NotCompared {
 		reasons[skipped.Reason]++
 		if skipped.Reason != toolapply.Failed {
-			fmt.Fprintln(out, printable.Text(fmt.Sprintf("Not compared: %s %q: %s", skipped.Kind, skipped.Name, skipped.Message)))
+			screen.Textf("Not compared: %s %q: %s", skipped.Kind, skipped.Name, skipped.Message)
 		}
 	}
 	for _, field := range prediction.Ignored {
-		fmt.Fprintln(out, printable.Text(fmt.Sprintf("Ignored: %s %q: %s (%s, unless the tool ignores it)", field.Kind, field.Name, field.Field, effectLabels[field.Effect])))
+		screen.Textf("Ignored: %s %q: %s (%s, unless the tool ignores it)", field.Kind, field.Name, field.Field, effectLabels[field.Effect])
 	}
 	verdict := ""
 	switch {
@@ -127,12 +154,12 @@ func PrintCoverage(out io.Writer, prediction *conflicts.Prediction, namespace st
 	case prediction.Checked+prediction.Estimated > 0:
 		verdict = "No conflicts. "
 	case reasons[toolapply.NotFound] > 0 && reasons[toolapply.Ignored] == 0:
-		fmt.Fprintf(out, "Warning: nothing was compared, because none of the objects exists. Those without a namespace were looked up in %q: "+
-			"set --namespace unless this is a first installation.\n", namespace)
+		screen.Warnf("nothing was compared, because none of the objects exists. Those without a namespace were looked up in %q: "+
+			"set --namespace unless this is a first installation.", namespace)
 	default:
-		fmt.Fprintln(out, "Warning: nothing was compared.")
+		screen.Warnf("nothing was compared.")
 	}
-	fmt.Fprintln(out, printable.Text(verdict+certainty(prediction)))
+	screen.Text(verdict + certainty(prediction))
 }
 
 // certainty separates the objects that the API server has checked from the estimated ones.

@@ -67,7 +67,7 @@ func cut(runes []rune, from, limit int) string {
 // Owner formats a manager with its operation and subresource, for example: kubectl (Update, scale).
 func Owner(o conflicts.Owner) string {
 	if o.Identity() == managedfields.ScaledToZero {
-		return "<nobody> (scaled to zero)"
+		return words.ScaledToZeroOwner
 	}
 	how := string(o.Operation)
 	if o.Subresource != "" {

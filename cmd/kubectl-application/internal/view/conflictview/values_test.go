@@ -7,7 +7,6 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
 func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
@@ -27,7 +26,7 @@ func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
 	}
 }
 
-func TestTableShowsTheDifferenceOfTwoValuesAtEachWidth(t *testing.T) {
+func TestTableShowsTheDifferenceOfTwoValues(t *testing.T) {
 	const image = "nginxinc/nginx-unprivileged:"
 	long := strings.Repeat("x", 60)
 	for name, c := range map[string]struct {
@@ -44,25 +43,15 @@ func TestTableShowsTheDifferenceOfTwoValuesAtEachWidth(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.conflict.Kind = "Deployment"
-			c.conflict.Field = `.spec.template.spec.containers[name="app"].image`
-			c.conflict.Owners = []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update"}}
-			for width := 60; width <= 200; width++ {
-				var out strings.Builder
-				rows := Rows([]conflicts.Conflict{c.conflict}, time.Time{}, FromObject)
-				if err := table.Write(&out, cli.Terminal{Width: width}, rows[1]); err != nil {
-					t.Fatal(err)
-				}
-				cells := strings.Fields(out.String())
-				wanted, live := cells[2], cells[3]
-				if wanted == live {
-					t.Fatalf("at %d columns, both cells are %q, want them to differ", width, live)
-				}
-				if !strings.Contains(wanted, c.wanted) {
-					t.Fatalf("at %d columns, the WANTED cell %q lacks %q", width, wanted, c.wanted)
-				}
-				if !strings.Contains(live, c.live) {
-					t.Fatalf("at %d columns, the LIVE cell %q lacks %q", width, live, c.live)
-				}
+			wanted, live := Values(&c.conflict)
+			if wanted == live {
+				t.Errorf("both cells are %q, want them to differ", live)
+			}
+			if !strings.Contains(wanted, c.wanted) {
+				t.Errorf("the WANTED cell %q lacks %q", wanted, c.wanted)
+			}
+			if !strings.Contains(live, c.live) {
+				t.Errorf("the LIVE cell %q lacks %q", live, c.live)
 			}
 		})
 	}

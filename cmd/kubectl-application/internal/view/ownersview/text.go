@@ -35,13 +35,26 @@ func Table(out io.Writer, terminal cli.Terminal, now time.Time, claims []owners.
 	rows := [][]table.Cell{table.Row("NAMESPACE", "OBJECT", "MANAGER", "OPERATION", "AGE", "FIELDS")[first:]}
 	for i := range claims {
 		c := &claims[i]
-		fields := strings.Join(c.Fields, ", ")
-		if more := c.Count - len(c.Fields); more > 0 {
-			fields += fmt.Sprintf(", and %d more", more)
-		}
+		fields := listFields(terminal, c)
 		operation := strings.TrimSpace(string(c.Manager.Operation) + " " + c.Manager.Subresource)
 		rows = append(rows,
 			table.Row(c.Namespace, strings.ToLower(c.Kind)+"/"+c.Name, c.Manager.Name, operation, table.Age(now, c.Time), fields)[first:])
 	}
 	return table.Write(out, terminal, rows...)
+}
+
+// maxPaths bounds the paths of one row in a terminal, in bytes. It has room for a hotfix of the image and a variable.
+const maxPaths = 130
+
+// listFields names the first fields of a claim, and counts the others. A terminal gets fewer paths, and not cut ones.
+func listFields(terminal cli.Terminal, c *owners.Claim) string {
+	shown := c.Fields
+	for terminal.Width > 0 && len(shown) > 1 && len(strings.Join(shown, ", ")) > maxPaths {
+		shown = shown[:len(shown)-1]
+	}
+	text := table.Value(terminal, strings.Join(shown, ", "))
+	if more := c.Count - len(shown); more > 0 {
+		text += fmt.Sprintf(", and %d more", more)
+	}
+	return text
 }

@@ -1,9 +1,9 @@
 package statusview
 
 import (
-	"fmt"
-	"slices"
+	"regexp"
 	"strconv"
+	"strings"
 	"time"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -24,20 +24,36 @@ func HistoryRows(history []v1alpha1.Revision, now time.Time) [][]table.Cell {
 	return rows
 }
 
-// WriteHistory prints HistoryRows, which may have further columns. If the table is too wide, each image stands below its row.
+// WriteHistory prints HistoryRows, which may have further columns. If the table is too wide, a repository that all images
+// share stands once, above their tags.
 func WriteHistory(screen cli.Screen, rows [][]table.Cell) {
-	if table.Fits(screen.Terminal, rows...) {
-		table.WriteWhole(screen, rows...)
-		return
-	}
-	narrow := make([][]table.Cell, len(rows))
-	for i, row := range rows {
-		narrow[i] = slices.Concat(row[:imageColumn], row[imageColumn+1:])
-	}
-	for i, line := range table.Lines(screen.Terminal, narrow...) {
-		fmt.Fprint(screen.Out, line)
-		if i > 0 {
-			screen.Line("           " + rows[i][imageColumn].Text)
+	heading, entries := rows[0], rows[1:]
+	if repository := sharedRepository(entries); repository != "" && !table.Fits(screen.Terminal, rows...) {
+		screen.Text("Revisions of " + repository + ":")
+		heading[imageColumn].Text = "TAG"
+		for _, entry := range entries {
+			image := &entry[imageColumn]
+			image.Text = strings.TrimPrefix(image.Text[len(repository):], ":")
 		}
 	}
+	table.WriteWrapped(screen, rows...)
+}
+
+// tagOrDigest matches the end of an image. A registry's port does not match, because a slash follows it.
+var tagOrDigest = regexp.MustCompile(`[:@][^/]*$`)
+
+// sharedRepository returns the repository of the entries' images, or "" if they have several, or if an image has no tag or digest.
+func sharedRepository(entries [][]table.Cell) (shared string) {
+	for i, entry := range entries {
+		image := entry[imageColumn].Text
+		repository := tagOrDigest.ReplaceAllString(image, "")
+		if repository == image {
+			return ""
+		}
+		if i > 0 && repository != shared {
+			return ""
+		}
+		shared = repository
+	}
+	return shared
 }

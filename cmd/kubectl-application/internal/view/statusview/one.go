@@ -29,7 +29,7 @@ func writeOne(screen cli.Screen, r *status.Report, now time.Time) {
 	} else {
 		screen.Text(r.Verdict.Sentence + ".")
 	}
-	table.WriteWhole(screen, facts(r, now)...)
+	table.WriteWrapped(screen, facts(r, now)...)
 	screen.Paragraphs(r.Explanations...)
 	for _, pods := range r.Pods {
 		writePods(screen, pods, r.Cause)
@@ -48,6 +48,10 @@ func writeOne(screen cli.Screen, r *status.Report, now time.Time) {
 		WriteHistory(screen, HistoryRows(r.History, now))
 	}
 	writeEvents(screen, r.NotableEvents, now)
+	if r.Rollback != "" {
+		screen.Blank()
+		screen.Command("If this release is bad, return to an earlier revision", r.Rollback)
+	}
 	if r.Next != nil {
 		writeNext(screen, r.Next.Why, r.Next.Command)
 	}

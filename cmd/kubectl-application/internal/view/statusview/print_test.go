@@ -21,6 +21,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/fixture"
 	"mycompany.io/application-operator/test/support/golden"
 )
 
@@ -112,6 +113,29 @@ func TestListHasOutagesFirstAndKeepsItsColumnsForScripts(t *testing.T) {
 	if json := listOf(t, Printer{Format: "json"}, reports...); strings.Index(json, down.Name) < strings.Index(json, conflicting.Name) {
 		t.Errorf("JSON has the outage first, want the order of the reports:\n%s", json)
 	}
+}
+
+func TestListWithoutProblemsClaimsNothingAboutPods(t *testing.T) {
+	stopped := reportOn(func(s *state.State) {
+		s.Deployment = fixture.Deployment(fixture.Counts(0, 0, 0))
+		s.Deployment.Spec.Replicas = new(int32(0))
+		s.Deployment.Status.ReadyReplicas = 0
+	})
+	stopped.Name = "mailer"
+	golden.Check(t, "list-ready", listOf(t, Printer{Terminal: cli.Terminal{IsTerminal: true, Width: 80}}, stopped, reportOn(nil)))
+}
+
+func TestHistoryHasOneRowForEachRevision(t *testing.T) {
+	const repository = "registry.eu-west-1.example:5000/commerce/storefront/server"
+	var out strings.Builder
+	for _, second := range []string{":2", "@sha256:0123456789abcdef", "-next:2", ""} {
+		history := []v1alpha1.Revision{
+			{Number: 1, Generation: 1, Image: repository + ":1", Time: metav1.NewTime(statustest.Now)},
+			{Number: 2, Generation: 2, Image: repository + second, Time: metav1.NewTime(statustest.Now)},
+		}
+		WriteHistory(cli.Screen{Out: &out, Terminal: cli.Terminal{Width: 80}}, HistoryRows(history, statustest.Now))
+	}
+	golden.Check(t, "history-long", out.String())
 }
 
 func TestStatusOutputIsEscaped(t *testing.T) {

@@ -3,34 +3,37 @@ package table
 import (
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-func TestTableFitsTheTerminalWidth(t *testing.T) {
-	path := `.spec.template.spec.containers[name="app"].env[name="GREETING"].value`
-	rows := func() [][]Cell {
-		row := Row("deployment/web", path, strings.Repeat("ä", 50), "kubectl")
-		row[1].Tail, row[3].Colour = true, cli.Red
-		return [][]Cell{Row("OBJECT", "FIELD", "LIVE", "OWNER"), row}
-	}
-	for width, want := range map[int]int{0: 14 + 69 + 50 + 7 + 3*gap, 200: 14 + 69 + 50 + 7 + 3*gap, 80: 80, 60: 60, 20: 12*3 + 7 + 3*gap} {
-		var out strings.Builder
-		if err := Write(&out, cli.Terminal{Width: width}, rows()...); err != nil {
-			t.Fatal(err)
-		}
-		lines := strings.Split(strings.TrimSpace(out.String()), "\n")
-		if got := utf8.RuneCountInString(lines[1]); got != want {
-			t.Errorf("terminal width %d: the row has %d columns, want %d:\n%s", width, got, want, out.String())
-		}
-		if !strings.Contains(out.String(), "].value ") || !strings.HasSuffix(lines[1], "   kubectl") {
-			t.Errorf("the end of the path or the owner is cut off:\n%s", out.String())
-		}
-	}
+func TestTableOverflowsANarrowTerminal(t *testing.T) {
+	row := Row("Pod/lädger-sync-6949fbb9f5-5pt99", "Failed")
+	row[1].Colour = cli.Red
 	var out strings.Builder
-	if err := Write(&out, cli.Terminal{Colour: true}, rows()...); err != nil || !strings.HasSuffix(out.String(), "   \x1b[31mkubectl\x1b[0m\n") {
-		t.Errorf("not coloured: %q, %v", out.String(), err)
+	if err := Write(&out, cli.Terminal{Width: 20, Colour: true}, Row("NAME", "STATUS"), row); err != nil {
+		t.Fatal(err)
+	}
+	const want = "" +
+		"NAME                               STATUS\n" +
+		"Pod/lädger-sync-6949fbb9f5-5pt99   \x1b[31mFailed\x1b[0m\n"
+	if out.String() != want {
+		t.Errorf("got\n%swant\n%s", &out, want)
+	}
+}
+
+func TestOnlyATerminalBoundsProseAndHugeValues(t *testing.T) {
+	x := func(n int) string { return strings.Repeat("x", n) }
+	terminal, pipe := cli.Terminal{Width: 80}, cli.Terminal{}
+	for name, tc := range map[string]struct{ got, want string }{
+		"a message in a terminal": {Prose(terminal, x(1000)), x(77) + "…"},
+		"a message in a pipe":     {Prose(pipe, x(1000)), x(1000)},
+		"an image with a digest":  {Value(terminal, x(150)), x(150)},
+		"a huge value":            {Value(terminal, x(1000)), x(397) + "…"},
+	} {
+		if tc.got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, tc.got, tc.want)
+		}
 	}
 }
 

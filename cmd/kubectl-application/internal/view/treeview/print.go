@@ -10,11 +10,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
+const statusColumn = 2
+
 // Print prints the trees as one table, and draws their branches in the first column.
 func Print(out io.Writer, terminal cli.Terminal, now time.Time, roots ...tree.Row) error {
 	lines := [][]table.Cell{table.Row("NAME", "READY", "STATUS", "CONFLICTS", "AGE")}
 	for _, root := range roots {
 		lines = flatten(lines, now, root, "", "")
+	}
+	for _, line := range lines {
+		line[statusColumn].Text = table.Value(terminal, line[statusColumn].Text)
 	}
 	return table.Write(out, terminal, lines...)
 }
@@ -23,7 +28,7 @@ func Print(out io.Writer, terminal cli.Terminal, now time.Time, roots ...tree.Ro
 // prefix of its children's branches.
 func flatten(lines [][]table.Cell, now time.Time, r tree.Row, lead, indent string) [][]table.Cell {
 	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Conflicts, table.Age(now, r.Created))
-	cells[2].Colour = table.Colour(r.Severity)
+	cells[statusColumn].Colour = table.Colour(r.Severity)
 	if r.Conflicts != "" && r.Conflicts != "0" {
 		cells[3].Colour = cli.Red
 	}
