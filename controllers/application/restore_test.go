@@ -61,3 +61,12 @@ func TestApplicationThatWasRestoredLongAgoGetsMissingChildrenAtOnce(t *testing.T
 	user.reconcile()
 	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonSynced, "apply Deployment", "apply Service")
 }
+
+func TestMissingDeploymentWaitsForTheAdoptionOfARestoredService(t *testing.T) {
+	restored := userAtRest(t).s.cached["Service"]
+	restored.SetOwnerReferences(nil)
+	user := restoredAlone(t, time.Hour)
+	user.s.store(restored)
+	user.reconcile()
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonResourceExists)
+}

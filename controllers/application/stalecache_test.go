@@ -132,3 +132,14 @@ func TestApplicationIsConfirmedOnlyBeforeTheFirstRepairOfAChild(t *testing.T) {
 		}
 	}
 }
+
+func TestDryRunOfALaterChildIsRepeatedAfterAStatusWrite(t *testing.T) {
+	r, s, _ := renamedPort(t)
+	user := testUser{t, r, s}
+	loseRaceToStatusWrite(s, "try", "Service")
+	user.reconcile()
+	user.expectWrites("try Service", "try Service", "apply Deployment", "apply Service")
+	if got := s.versions["apply Service"]; got != "201" {
+		t.Errorf("applied at resourceVersion %q, want 201", got)
+	}
+}
