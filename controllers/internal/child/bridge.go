@@ -6,6 +6,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/controllers/internal/child/planning"
 )
 
 // A Service changes at once, but its pods are replaced one by one. If a spec renames the container port 8080 from web to http,
@@ -19,7 +20,7 @@ import (
 
 // planInterimService returns a plan with which the Service keeps its endpoints during the rollout of the Deployment. It returns
 // the given plan if that needs no change, or is for another child.
-func (s *Set) planInterimService(c *child, plan childPlan) (childPlan, error) {
+func (s *Set) planInterimService(c *child, plan planning.Plan) (planning.Plan, error) {
 	if c.ID != desired.ServiceID || len(plan.Steps) == 0 || s.app.Spec.Paused {
 		return plan, nil
 	}
@@ -37,7 +38,7 @@ func (s *Set) planInterimService(c *child, plan childPlan) (childPlan, error) {
 
 	// plan.Target lacks the yielded fields, so the new plan has not found their conflicts.
 	interimPlan.Conflicts = append(interimPlan.Conflicts, plan.Conflicts...)
-	return childPlan{Plan: interimPlan, isBridged: true}, nil
+	return planning.Plan{Plan: interimPlan, IsBridged: true}, nil
 }
 
 // interimService returns the Service to apply at this stage of the rollout. That is afterRollout itself if it needs no change.

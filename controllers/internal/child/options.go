@@ -34,9 +34,9 @@ func (s *Set) options(ctx context.Context, c *child, why purpose) ssa.Options {
 	case trySpec:
 		return ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true}
 	case tryAdmission:
-		return ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: c.plan.preserve, DryRun: true}
+		return ssa.Options{OnConflict: s.policy(), Memo: &ssa.Memo{}, Preserve: c.plan.Preserve, DryRun: true}
 	case applySpec:
-		options = ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), Preserve: c.plan.preserve}
+		options = ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), Preserve: c.plan.Preserve}
 		// A plan during a pause ignores a postponed patch of claims, so its conflicts can end with the pause.
 		conflictsDuringPause := s.app.Spec.Paused && len(c.plan.Conflicts) > 0
 		if c.result.Bridged || conflictsDuringPause {

@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/internal/child/planning"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
@@ -76,7 +77,7 @@ func (s *Set) sendIfHarmless(ctx context.Context, c *child, patch claimPatch) (i
 
 // sendPostponedPatch sends the patch that the steps of a plan assume, and returns the plan for the patched child. If the patch is
 // denied, it returns a plan for the live claims, and fails only if those claims conflict.
-func (s *Set) sendPostponedPatch(ctx context.Context, c *child, plan childPlan) (childPlan, error) {
+func (s *Set) sendPostponedPatch(ctx context.Context, c *child, plan planning.Plan) (planning.Plan, error) {
 	if c.postponed == nil || len(plan.Steps) == 0 {
 		return plan, nil
 	}
@@ -88,7 +89,9 @@ func (s *Set) sendPostponedPatch(ctx context.Context, c *child, plan childPlan) 
 	}
 	denial := s.sendClaimPatch(ctx, c, c.postponed.claimPatch)
 	if denial == nil {
-		return plan.basedOn(c.live), nil
+		plan.Plan = new(*plan.Plan)
+		plan.Live = c.live
+		return plan, nil
 	}
 	if !isRejected(denial) {
 		return plan, denial
@@ -111,7 +114,7 @@ func (s *Set) sendPostponedPatch(ctx context.Context, c *child, plan childPlan) 
 
 // tryWithLiveClaims sends a dry run of the fields that the live claims allow. With the other fields, the API server would report a
 // conflict before it validates anything, or reject a combination of fields that the patch prevents.
-func (s *Set) tryWithLiveClaims(ctx context.Context, c *child, plan childPlan) error {
+func (s *Set) tryWithLiveClaims(ctx context.Context, c *child, plan planning.Plan) error {
 	yielding, err := s.Applier.Plan(plan.Desired, c.live, ssa.Yield)
 	if err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/controllers/internal/child/planning"
 )
 
 // maxRaces bounds how often a request is repeated at once after it has lost a race to a status write.
@@ -51,7 +52,7 @@ func (s *Set) refresh(ctx context.Context, c *child) bool {
 		if err != nil || planned.Apply == nil {
 			return false
 		}
-		c.setPlan(childPlan{Plan: planned.Apply})
+		c.setPlan(planning.Plan{Plan: planned.Apply})
 	}
 	if found := c.result.Found; found != nil && found.GetGeneration() == live.GetGeneration() {
 		c.result.Found = live // its status may show a complete rollout, which the repeated write is about to hide
