@@ -27,7 +27,7 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
-	plan, onlyMutated, err := s.keepMutations(c, plan)
+	plan, err = c.mem.mutated.Keep(s.want.specWithoutReplicas.short(), s.planner(c, c.live), plan)
 	if err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	switch {
 	case len(plan.Steps) == 0:
 		// Execute sends nothing, and fills the memo.
-	case onlyMutated:
+	case plan.IsOnlyMutated:
 		plan, err = s.recheckMutations(ctx, c, plan)
 	case s.app.Spec.Paused:
 		c.result.Outcome = outcome.Paused

@@ -141,7 +141,7 @@ func (s *Set) mustFollowPods(c *child, deployment *appsv1.Deployment) bool {
 // isHeldBack reports whether a child stays as it is until somebody acts. After any other failure, the retry applies the whole spec.
 func isHeldBack(result *outcome.Result) bool {
 	if result.Err != nil {
-		return outcome.IsLocal(result.Err) || isRejected(result.Err)
+		return outcome.IsLocal(result.Err) || outcome.IsRejected(result.Err)
 	}
 	return result.Outcome == outcome.Conflict || result.Outcome == outcome.Waiting
 }

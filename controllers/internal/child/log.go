@@ -66,21 +66,9 @@ func withDifference(values []any, difference ownership.Difference) []any {
 		key    string
 		fields *fieldpath.Set
 	}{{outcome.KeyChanged, difference.Changed}, {outcome.KeyClaimed, difference.Missing}, {outcome.KeyReleased, difference.Extra}} {
-		if paths := fieldPaths(part.fields); len(paths) > 0 {
+		if paths := outcome.FieldPaths(part.fields); len(paths) > 0 {
 			values = append(values, part.key, paths[:min(len(paths), maxLoggedFields)])
 		}
 	}
 	return values
-}
-
-// fieldPaths returns the paths of the leaves of a set.
-func fieldPaths(fields *fieldpath.Set) []string {
-	if fields.Empty() {
-		return nil
-	}
-	var paths []string
-	fields.Leaves().Iterate(func(path fieldpath.Path) {
-		paths = append(paths, path.String())
-	})
-	return paths
 }

@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/internal/child/admission"
 	"mycompany.io/application-operator/controllers/internal/child/planning"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -52,7 +53,7 @@ func (s *Set) sendOrPostpone(ctx context.Context, c *child, patch claimPatch) er
 		return err
 	}
 	isStored, err := s.sendIfHarmless(ctx, c, patch)
-	if err != nil && !isRejected(err) {
+	if err != nil && !outcome.IsRejected(err) {
 		return err
 	}
 	if !isStored {
@@ -67,7 +68,7 @@ func (s *Set) sendIfHarmless(ctx context.Context, c *child, patch claimPatch) (i
 	if c.ID == desired.DeploymentID {
 		// A dry run has no resourceVersion that a cache could wait for.
 		tried, err := s.patchEntries(ctx, c, patch.entries, client.DryRunAll, client.DisableReadYourWritesConsistency)
-		if err != nil || replacesPods(c.live, tried) {
+		if err != nil || admission.ReplacesPods(c.live, tried) {
 			return false, err
 		}
 	}
@@ -93,7 +94,7 @@ func (s *Set) sendPostponedPatch(ctx context.Context, c *child, plan planning.Pl
 		plan.Live = c.live
 		return plan, nil
 	}
-	if !isRejected(denial) {
+	if !outcome.IsRejected(denial) {
 		return plan, denial
 	}
 

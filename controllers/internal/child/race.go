@@ -54,8 +54,8 @@ func (s *Set) refresh(ctx context.Context, c *child) bool {
 		}
 		c.setPlan(planning.Plan{Plan: planned.Apply})
 	}
-	if found := c.result.Found; found != nil && found.GetGeneration() == live.GetGeneration() {
-		c.result.Found = live // its status may show a complete rollout, which the repeated write is about to hide
+	if found := c.result.BeforeWrite; found != nil && found.GetGeneration() == live.GetGeneration() {
+		c.result.BeforeWrite = live // its status may show a complete rollout, which the repeated write is about to hide
 	}
 	s.observe(c, live)
 	return true
