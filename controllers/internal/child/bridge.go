@@ -2,47 +2,58 @@ package child
 
 import (
 	appsv1 "k8s.io/api/apps/v1"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/controllers/internal/child/object"
 	"mycompany.io/application-operator/controllers/internal/child/planning"
+	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// A Service changes at once, but its pods are replaced one by one. If a spec renames the container port 8080 from web to http,
-// a Service that targets http misses all old pods. So the operator bridges the rollout with an interim Service:
-//
-//	pods                 desired targetPort   applied targetPort
-//	before the rollout   web                  web
-//	only old ones        http                 8080 (interim)
-//	old and new ones     http                 8080 (interim)
-//	only new ones        http                 http
+// trafficMemory is the state that outlasts a reconcile. The zero value is empty.
+type trafficMemory struct {
+	// serviceOfRollout is the Service of the last spec that has reached the Deployment. It is nil if there is nothing to follow.
+	// It outlasts a spec, because the rollout of that spec goes on even if the next spec cannot be applied.
+	serviceOfRollout *ownership.Intent
+}
 
-// planInterimService returns a plan with which the Service keeps its endpoints during the rollout of the Deployment. It returns
-// the given plan if that needs no change, or is for another child.
-func (s *Set) planInterimService(c *child, plan planning.Plan) (planning.Plan, error) {
-	if c.ID != desired.ServiceID || len(plan.Steps) == 0 || s.app.Spec.Paused {
+// Service is the Service of one Application during one reconcile.
+type Service struct {
+	Object *object.Client
+	Memory *trafficMemory
+	Types  apimanagedfields.TypeConverter
+	// Result is the Service's result so far. This package only reads it.
+	Result *outcome.Result
+	// Serving describes the newest pods that were observed as available. The Service must keep reaching them during a rollout.
+	Serving *reach.Pods
+	// Deployment is the Application's Deployment after its apply, or nil.
+	Deployment         *appsv1.Deployment
+	IsDeploymentInSync bool
+	IsPaused           bool
+}
+
+// Bridge returns a plan with which the Service keeps its endpoints during the rollout of the Deployment.
+func (s Service) Bridge(plan planning.Plan) (planning.Plan, error) {
+	if len(plan.Steps) == 0 || s.IsPaused {
 		return plan, nil
 	}
-	interim, err := s.interimService(c, plan.Target)
-	if err != nil {
+	interim, isFinal, err := s.interim(plan.Target)
+	if err != nil || isFinal {
 		return plan, err
 	}
-	if interim == plan.Target {
-		return plan, nil
-	}
-	interimPlan, err := s.Applier.Plan(interim, c.live, s.policy())
+	bridged, err := s.Object.Compare(interim, s.Object.Policy())
 	if err != nil {
 		return plan, err
 	}
 
 	// plan.Target lacks the yielded fields, so the new plan has not found their conflicts.
-	interimPlan.Conflicts = append(interimPlan.Conflicts, plan.Conflicts...)
-	return planning.Plan{Plan: interimPlan, IsBridged: true}, nil
+	bridged.Conflicts = append(bridged.Conflicts, plan.Conflicts...)
+	return planning.Plan{Plan: bridged, IsBridged: true}, nil
 }
 
-// interimService returns the Service to apply at this stage of the rollout. That is afterRollout itself if it needs no change.
-func (s *Set) interimService(service *child, afterRollout *ownership.Intent) (*ownership.Intent, error) {
-	deployment, _ := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
-	return reach.Bridge(s.Applier.Types, afterRollout, service.result.Live, deployment, s.mem.serving)
+// interim returns the Service to apply at this stage of the rollout, and whether that is afterRollout already.
+func (s Service) interim(afterRollout *ownership.Intent) (interim *ownership.Intent, isFinal bool, err error) {
+	interim, err = reach.Bridge(s.Types, afterRollout, s.Result.Live, s.Deployment, s.Serving)
+	return interim, interim == afterRollout, err // reach.Bridge returns its argument if that needs no change
 }

@@ -4,14 +4,15 @@ import (
 	"context"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/controllers/internal/child/admission"
+	"mycompany.io/application-operator/controllers/internal/child/object"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -22,46 +23,80 @@ type claimPatch struct {
 	legacy sets.Set[string]
 }
 
-// sendClaimPatch sends a patch, and records its effects. The caller has charged the write budget.
-func (s *Set) sendClaimPatch(ctx context.Context, c *child, patch claimPatch) error {
-	patched, err := s.patchEntries(ctx, c, patch.entries)
+// sendOrPostpone gives the child the managedFields of withoutStaleClaims, with one patch under an optimistic lock. If admission denies that
+// patch or would replace the pods, the patch is postponed until the next apply.
+func (t *Tracker) sendOrPostpone(ctx context.Context, withoutStaleClaims client.Object) error {
+	patch := claimPatch{entries: withoutStaleClaims.GetManagedFields(), legacy: t.legacyOwners()}
+	purpose := object.EndRetiredClaims
+	if len(t.lostOneTimeClaims(t.Object.Live(), withoutStaleClaims, patch.legacy)) > 0 {
+		purpose = object.EndOneTimeClaims
+	}
+	permit, err := t.Object.Permit(ctx, purpose)
 	if err != nil {
 		return err
 	}
 
-	// A claim on a default ends too, but only the fields that the operator now owns have had their values in the spec.
-	owned := managedfields.Recorded(patched).Fields(record.Operator)
-	for _, lost := range s.lostOneTimeClaims(c.live, patched, patch.legacy) {
-		lost.Fields = lost.Fields.Leaves().Intersection(owned)
-		if !lost.Fields.Empty() {
-			c.result.Dropped = append(c.result.Dropped, lost)
-		}
+	isStored, err := t.sendIfHarmless(ctx, permit, patch)
+	if err != nil && !outcome.IsRejected(err) {
+		return err
 	}
-	if patch.legacy.Len() > 0 {
-		s.Metrics.Deprecated.Migrations.WithLabelValues(c.Kind.Kind).Inc()
-		log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind,
-			outcome.KeyOutcome, outcome.Migrated, outcome.KeyManagers, sets.List(patch.legacy))
+	if !isStored {
+		t.postponed = &postponedPatch{claimPatch: patch, content: t.Object.Digest(), spec: t.Spec}
+		t.Memory.postponed = t.postponed
 	}
-	s.observe(c, patched)
-	c.sentRequest()
-	c.forgetPostponedPatch()
 	return nil
 }
 
-func (s *Set) patchEntries(
-	ctx context.Context, c *child, entries []metav1.ManagedFieldsEntry, options ...client.PatchOption,
-) (client.Object, error) {
-	patch, err := record.Replace(c.live, entries)
-	if err != nil {
-		return nil, err
+// sendIfHarmless sends a patch, unless its dry run changes the pod template.
+func (t *Tracker) sendIfHarmless(ctx context.Context, permit *object.Permit, patch claimPatch) (isStored bool, err error) {
+	if t.Row.ID == desired.DeploymentID {
+		tried, err := permit.DryRunManagedFields(ctx, patch.entries)
+		if err != nil || admission.ReplacesPods(t.Object.Live(), tried) {
+			return false, err
+		}
 	}
-	return s.patchOwnership(ctx, c, patch, options...)
+	err = t.send(ctx, permit, patch)
+	return err == nil, err
 }
 
-// patchOwnership sends a JSON patch that changes the ownership of a child, and returns the response.
-func (s *Set) patchOwnership(ctx context.Context, c *child, patch []byte, options ...client.PatchOption) (client.Object, error) {
-	patched := c.live.DeepCopyObject().(client.Object)
-	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
-	//nolint:forbidigo // an apply cannot change managedFields
-	return patched, s.Client.Patch(ctx, patched, client.RawPatch(types.JSONPatchType, patch), options...)
+// send sends a patch, and records its effects.
+func (t *Tracker) send(ctx context.Context, permit *object.Permit, patch claimPatch) error {
+	before := t.Object.Live()
+	if err := permit.SetManagedFields(ctx, patch.entries); err != nil {
+		return err
+	}
+	patched := t.Object.Live()
+
+	// A claim on a default ends too, but only the fields that the operator now owns have had their values in the spec.
+	owned := managedfields.Recorded(patched).Fields(record.Operator)
+	for _, lost := range t.lostOneTimeClaims(before, patched, patch.legacy) {
+		lost.Fields = lost.Fields.Leaves().Intersection(owned)
+		if !lost.Fields.Empty() {
+			t.dropped = append(t.dropped, lost)
+		}
+	}
+	if patch.legacy.Len() > 0 {
+		kind := t.Row.Kind.Kind
+		t.Metrics.Deprecated.Migrations.WithLabelValues(kind).Inc()
+		log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, kind,
+			outcome.KeyOutcome, outcome.Migrated, outcome.KeyManagers, sets.List(patch.legacy))
+	}
+	t.forgetPostponedPatch()
+	return nil
+}
+
+// lostOneTimeClaims returns the claims of one-time managers that only the first version of an object has.
+func (t *Tracker) lostOneTimeClaims(before, after metav1.Object, legacy sets.Set[string]) (lost managedfields.Entries) {
+	remaining := managedfields.Recorded(after)
+	for _, entry := range managedfields.Recorded(before) {
+		isFolded := legacy.Has(entry.Name) && entry.Subresource == ""
+		if isFolded || !t.isOneTime(entry.Manager) {
+			continue
+		}
+		entry.Fields = entry.Fields.Difference(remaining.Fields(entry.Manager))
+		if !entry.Fields.Empty() {
+			lost = append(lost, entry)
+		}
+	}
+	return lost
 }

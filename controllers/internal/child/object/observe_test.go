@@ -1,4 +1,4 @@
-package child
+package object
 
 import (
 	"testing"
@@ -8,7 +8,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -27,19 +26,17 @@ func TestLastKnownReplicaCountComesFromDeploymentOrStatus(t *testing.T) {
 		{"the status has no pods, and is not Ready", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionFalse, 1},
 		{"the status has no pods, and is Ready", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionTrue, 0},
 	} {
-		app, live, mem := fixture.App(), fixture.Deployment(), &Memory{}
-		set := new(Syncer).newSet(t.Context(), app, &Desired{}, mem)
-		deployment := set.byID(desired.DeploymentID)
+		app, live, mem := fixture.App(), fixture.Deployment(), &Workload{}
 		app.Status.DeploymentStatus = c.reported
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: c.ready}}
 		if live.Spec.Replicas = c.seen; c.seen != nil {
-			set.observe(deployment, live)
+			mem.observe(app, live)
 		}
 		live.OwnerReferences, live.Spec.Replicas = nil, ptr.To[int32](7)
-		set.observe(deployment, live) // not controlled by the Application
-		set.observe(deployment, nil)
+		mem.observe(app, live) // not controlled by the Application
+		mem.observe(app, nil)
 		app.Status = v1alpha1.ApplicationStatus{} // as while the API server rejects the creation
-		set.observe(deployment, nil)
+		mem.observe(app, nil)
 		if got := ptr.Deref(mem.replicas, 1); got != c.want {
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
 		}

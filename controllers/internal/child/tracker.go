@@ -1,0 +1,163 @@
+package child
+
+import (
+	"context"
+	"crypto/sha256"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/internal/child/object"
+	"mycompany.io/application-operator/controllers/internal/child/planning"
+	"mycompany.io/application-operator/controllers/internal/metrics"
+)
+
+// claimsMemory is the state of a Tracker that outlasts a reconcile. The zero value is empty.
+type claimsMemory struct {
+	// withoutEndingClaim is the last claimsDigest for which no claim ended. It spares the child another search.
+	withoutEndingClaim [sha256.Size]byte
+	// postponed is the last postponed patch, or nil. Its legacy managers still count after the child has changed.
+	postponed *postponedPatch
+}
+
+// Config has the settings that the children of one Application share during one reconcile.
+type Config struct {
+	App *v1alpha1.Application
+	// Spec identifies the spec of App.
+	Spec [sha256.Size]byte
+	// LegacyManagers and OneTimeManagers are those in the operator's flags.
+	LegacyManagers, OneTimeManagers []string
+	Metrics                         *metrics.Instruments
+}
+
+// Tracker follows the claims on one child during one reconcile.
+type Tracker struct {
+	*Config
+
+	Object *object.Client
+	Memory *claimsMemory
+	Row    *desired.Child
+
+	// postponed is the patch that plans assume, but that is not stored yet, or nil.
+	postponed *postponedPatch
+	dropped   managedfields.Entries
+}
+
+// Verdict is the result of a search for stale claims.
+type Verdict int
+
+const (
+	// NotChecked means that no new claim can end, or that the child may not be written.
+	NotChecked Verdict = iota
+	// Stay means that a plan has found no stale claim. That plan can be used for the apply too.
+	Stay
+	// End means that the child gets a patch of its managedFields, and then needs a new plan.
+	End
+)
+
+// Search has a verdict, and the intent and the action that led to it. With NotChecked, those are empty.
+type Search struct {
+	Verdict Verdict
+	Intent  *ownership.Intent
+	Action  planning.Action
+}
+
+// EndStale ends all stale claims with one patch. Building the intents and planning are expensive, so it does both only if a claim
+// may be stale. isMemoCurrent says that neither the spec nor the child's values have changed since the last plan.
+func (t *Tracker) EndStale(
+	ctx context.Context, input together.Input, build func() (map[desired.ID]*ownership.Intent, error), isMemoCurrent bool,
+) (Search, error) {
+	t.loadPostponed()
+	if t.postponed != nil && t.postponed.spec == t.Spec {
+		return Search{}, nil // the patch for this spec already waits for the next apply
+	}
+	hasRetiredManager := input.RetiredScaler || t.legacyOwners().Len() > 0
+	hasOutdatedPatch := t.Memory.postponed != nil
+	if !hasRetiredManager && !hasOutdatedPatch && !t.mayHaveOneTimeClaim(isMemoCurrent) {
+		return Search{}, nil
+	}
+
+	intents, err := build()
+	if err != nil { // no part of an invalid spec takes effect
+		return Search{}, err
+	}
+	intent := intents[t.Row.ID]
+	action, err := t.Planner(input).Plan(intent)
+	if err != nil {
+		return Search{}, err
+	}
+	if action.Apply == nil {
+		return Search{}, nil // the Application may not write this object
+	}
+	if action.NeedsPatch {
+		return Search{Verdict: End, Intent: intent, Action: action}, t.sendOrPostpone(ctx, action.AfterPatch)
+	}
+
+	t.forgetPostponedPatch()
+	t.Memory.withoutEndingClaim = t.claimsDigest()
+	return Search{Verdict: Stay, Intent: intent, Action: action}, nil
+}
+
+// Planner adds the managers whose claims can end to an input. It plans on top of a postponed patch, because the claims that an
+// earlier spec has ended stay ended.
+func (t *Tracker) Planner(input together.Input) planning.Planner {
+	input.LegacyManagers = t.allLegacyManagers()
+	input.OneTimeManagers = t.OneTimeManagers
+	if t.postponed == nil {
+		return planning.Planner{Input: input}
+	}
+	return planning.Planner{Input: input, AssumesPatch: true, PatchedOwners: t.postponed.entries}
+}
+
+// Dropped returns the claims of one-time managers that the operator has taken over in this reconcile.
+func (t *Tracker) Dropped() managedfields.Entries { return t.dropped }
+
+// allLegacyManagers includes those of a postponed patch. After the operator's first apply, only a list makes its own name a legacy one.
+func (t *Tracker) allLegacyManagers() []string {
+	if t.Memory.postponed == nil {
+		return t.LegacyManagers
+	}
+	return slices.Concat(t.LegacyManagers, sets.List(t.Memory.postponed.legacy))
+}
+
+// legacyOwners returns the legacy managers that still have an entry on the child.
+func (t *Tracker) legacyOwners() sets.Set[string] {
+	return record.Former(t.Object.Live(), t.allLegacyManagers())
+}
+
+func (t *Tracker) isOneTime(manager managedfields.Manager) bool {
+	return together.IsOneTime(t.App, t.OneTimeManagers, manager)
+}
+
+// mayHaveOneTimeClaim reports whether only a plan can tell that no one-time claim ends. The claims of kubectl rollout restart and
+// kubectl set env stay for good, and must not cost a plan in each reconcile. A current memo shows that no value has changed.
+func (t *Tracker) mayHaveOneTimeClaim(isMemoCurrent bool) bool {
+	isOneTimeEntry := func(entry metav1.ManagedFieldsEntry) bool {
+		return t.isOneTime(managedfields.ManagerOf(&entry))
+	}
+	if !slices.ContainsFunc(t.Object.Live().GetManagedFields(), isOneTimeEntry) {
+		return false
+	}
+	return !isMemoCurrent || t.claimsDigest() != t.Memory.withoutEndingClaim
+}
+
+// claimsDigest identifies the spec, and the claims of the operator and of one-time managers. The memo ignores other managers.
+func (t *Tracker) claimsDigest() [sha256.Size]byte {
+	input := slices.Clone(t.Spec[:])
+	for _, entry := range t.Object.Live().GetManagedFields() {
+		manager := managedfields.ManagerOf(&entry)
+		isRelevant := manager == record.Operator || t.isOneTime(manager)
+		if isRelevant && entry.FieldsV1 != nil {
+			input = append(input, entry.Manager...)
+			input = append(input, entry.FieldsV1.GetRawBytes()...)
+		}
+	}
+	return sha256.Sum256(input)
+}

@@ -1,0 +1,15 @@
+package child
+
+import (
+	"context"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/ssa"
+)
+
+func send(ctx context.Context, c client.Client, applier *ssa.Applier) {
+	_ = c.Apply(ctx, nil)  // want "only package object"
+	_ = c.Delete(ctx, nil) // want "only package object"
+	applier.Execute()      // want "only package object"
+}
