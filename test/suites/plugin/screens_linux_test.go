@@ -84,9 +84,17 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		expectScreen(ctx, "tree", "tree "+name)
 
 		By("releasing a bad image, and then a good one")
-		applyNamed(ctx, name, shopSpec("registry.eu-west-1.example/commerce/"+cluster.BrokenImage+":2.15.0", recreate+", progressDeadlineSeconds: 3"))
-		Eventually(ctx, namedApp(name).read).Should(HaveField("Status.Message", MatchRegexp("ImagePullBackOff.*deadline")))
+		applyNamed(ctx, name, shopSpec("registry.eu-west-1.example/commerce/"+cluster.BrokenImage+":2.15.0", recreate))
 		Eventually(ctx, status).Should(MatchRegexp(`(?s)0/0 endpoints.*2 pods: `))
+
+		// Under Recreate, the Deployment controller can lose the start of a rollout, and then keeps no deadline. Play both cases.
+		setProgressing := func(fields string) {
+			mustKubectl(ctx, "patch", "deployment/"+name, "--subresource=status", "--patch=status: {conditions: [{type: Progressing, "+fields+"}]}")
+		}
+		setProgressing(`reason: NewReplicaSetAvailable, message: 'ReplicaSet "previous" has successfully progressed.'`)
+		Expect(status(ctx)).To(ContainSubstring("kubectl application rollback "))
+		setProgressing("reason: ReplicaSetUpdated, lastUpdateTime: '2020-01-01T00:00:00Z'")
+		Eventually(ctx, namedApp(name).read).Should(HaveField("Status.Message", MatchRegexp("ImagePullBackOff.*deadline")))
 		expectScreen(ctx, "status-outage", "status "+name)
 		succeeds(ctx, "rollback", name, "--dry-run=server")
 		releaseImage(ctx, "2.15.1", recreate, name)

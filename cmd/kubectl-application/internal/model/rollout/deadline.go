@@ -2,12 +2,8 @@ package rollout
 
 import (
 	"fmt"
-	"slices"
-	"strconv"
-	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
@@ -19,15 +15,6 @@ import (
 
 // defaultProgressDeadline is the API server's default of progressDeadlineSeconds.
 const defaultProgressDeadline = 600
-
-// hasOutdatedCompletion reports whether the Deployment's condition Progressing still records the rollout of another
-// ReplicaSet. That happens if a rollout returns to an earlier template without surge pods, as under the strategy
-// Recreate. The Deployment controller then keeps no progress deadline. Only the message names the ReplicaSet.
-func hasOutdatedCompletion(d *appsv1.Deployment, current *appsv1.ReplicaSet) bool {
-	return !podhealth.RolloutOf(d).CompletedAt.IsZero() && slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
-		return c.Type == appsv1.DeploymentProgressing && strings.HasPrefix(c.Message, "ReplicaSet ") && !strings.Contains(c.Message, strconv.Quote(current.Name))
-	})
-}
 
 // lastProgress is the furthest state that the rollout of a ReplicaSet has reached, and when that was first observed.
 type lastProgress struct {
@@ -42,7 +29,7 @@ func (t *Tracker) keepDeadline(v Verdict, s *state.State, now time.Time) Verdict
 		return v
 	}
 	current := revision.Current(s.Deployment, s.ReplicaSets)
-	if current == nil || !hasOutdatedCompletion(s.Deployment, current) || podhealth.RolloutOf(s.Deployment).Complete {
+	if current == nil || !revision.HasOutdatedCompletion(s.Deployment, current) || podhealth.RolloutOf(s.Deployment).Complete {
 		return v
 	}
 

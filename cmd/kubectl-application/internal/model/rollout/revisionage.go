@@ -78,7 +78,7 @@ func splitHistory(history []v1alpha1.Revision, current *appsv1.ReplicaSet) (earl
 // ageOfUnrecorded implements ageOf if status.history does not end with the current revision.
 func (t *Tracker) ageOfUnrecorded(s *state.State, current *appsv1.ReplicaSet) revisionAge {
 	completed := podhealth.RolloutOf(s.Deployment).CompletedAt
-	isComplete := !completed.IsZero() && !hasOutdatedCompletion(s.Deployment, current)
+	isComplete := !completed.IsZero() && !revision.HasOutdatedCompletion(s.Deployment, current)
 	isServing := current.Status.AvailableReplicas > 0
 
 	// The rollout is unfinished while old pods run, or if it looks so and a history lacks it.
