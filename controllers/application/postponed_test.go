@@ -1,10 +1,12 @@
 package application
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -119,4 +121,31 @@ func TestPostponedPatchOfClaimsIsNotSentForADeniedRelease(t *testing.T) {
 	user.s.fails["try Deployment"] = fixture.DeniedByAdmissionPolicy()
 	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.MinReadySeconds = 5 })
 	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "patch Deployment", "try Deployment")
+}
+
+// The Service's dry run precedes the Deployment's apply, and conflicts for as long as the claim stays.
+func TestPostponedPatchOfTheServiceBlocksAReleaseOnlyWhileItIsDenied(t *testing.T) {
+	r, s, _ := renamedPort(t)
+	user := testUser{t, r, s}
+	r.Children.LegacyManagers = []string{"older"}
+	claim := fixture.OwnedFields("older", byUpdate, `{"f:spec":{"f:ports":{"k:{\"port\":8080,\"protocol\":\"TCP\"}":{"f:targetPort":{}}}}}`)
+	claim.APIVersion = "v1"
+	service := s.cached["Service"]
+	service.SetManagedFields(append(service.GetManagedFields(), claim))
+	conflict := apierrors.NewApplyConflict([]metav1.StatusCause{{
+		Type: metav1.CauseTypeFieldManagerConflict, Field: `.spec.ports[port=8080,protocol="TCP"].targetPort`, Message: `conflict with "older" using v1`,
+	}}, "Apply failed with 1 conflict")
+
+	s.fails["patch Service"] = fixture.DeniedByAdmissionPolicy()
+	s.failsOnce["try Service"] = conflict
+	retryIn := user.reconcile()
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "patch Service", "try Service", "patch Service")
+
+	clear(s.fails)
+	s.failsOnce["try Service"] = conflict
+	user.wait(retryIn)
+	user.reconcile()
+	if want := []string{"try Service", "patch Service", "try Service", "apply Deployment"}; !slices.Equal(s.requests[:min(4, len(s.requests))], want) {
+		t.Errorf("got the requests %q, want them to begin with %q", s.requests, want)
+	}
 }
