@@ -56,7 +56,7 @@ var _ = Describe("An Application that the plugin cannot read whole", Ordered, Co
 		}
 		Expect(expect(ctx, 1, namesField, "import", "web", "--adopt", "--yes").stdout).To(BeEmpty())
 		Expect(kubectl(ctx, "", "__complete", "application", "status", "--namespace="+namespace, "").stdout).To(ContainSubstring("other\nweb\n"))
-		Eventually(ctx, streamPages(ctx, openUI(ctx))).Should(Receive(And(ContainSubstring("other"), ContainSubstring(`<b class="bad">Invalid</b>`))))
+		Eventually(ctx, streamPages(ctx, openUI(ctx))).Should(Receive(And(ContainSubstring("other"), ContainSubstring(`<td class="cause bad">Invalid</td>`))))
 		Expect(stored(ctx, ".metadata.generation")).To(Equal(generation))
 
 		By("previewing the correction")
