@@ -123,29 +123,78 @@ func TestPostponedPatchOfClaimsIsNotSentForADeniedRelease(t *testing.T) {
 	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "patch Deployment", "try Deployment")
 }
 
-// The Service's dry run precedes the Deployment's apply, and conflicts for as long as the claim stays.
-func TestPostponedPatchOfTheServiceBlocksAReleaseOnlyWhileItIsDenied(t *testing.T) {
-	r, s, _ := renamedPort(t)
+// withDeniedServicePatch returns a user who has renamed the port, and whose Service still has the claim of an ended hotfix on
+// its targetPort. The Service's dry run precedes the Deployment's apply, and conflicts with that claim. The policy that has denied
+// the patch is gone, and the retry is due.
+func withDeniedServicePatch(t *testing.T) testUser {
+	t.Helper()
+	r, s, app := renamedPort(t)
 	user := testUser{t, r, s}
-	r.Children.LegacyManagers = []string{"older"}
-	claim := fixture.OwnedFields("older", byUpdate, `{"f:spec":{"f:ports":{"k:{\"port\":8080,\"protocol\":\"TCP\"}":{"f:targetPort":{}}}}}`)
+	app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
+	claim := fixture.OwnedFields("kubectl-edit", byUpdate, `{"f:spec":{"f:ports":{"k:{\"port\":8080,\"protocol\":\"TCP\"}":{"f:targetPort":{}}}}}`)
 	claim.APIVersion = "v1"
 	service := s.cached["Service"]
 	service.SetManagedFields(append(service.GetManagedFields(), claim))
 	conflict := apierrors.NewApplyConflict([]metav1.StatusCause{{
-		Type: metav1.CauseTypeFieldManagerConflict, Field: `.spec.ports[port=8080,protocol="TCP"].targetPort`, Message: `conflict with "older" using v1`,
+		Type:    metav1.CauseTypeFieldManagerConflict,
+		Field:   `.spec.ports[port=8080,protocol="TCP"].targetPort`,
+		Message: `conflict with "kubectl-edit" using v1`,
 	}}, "Apply failed with 1 conflict")
 
 	s.fails["patch Service"] = fixture.DeniedByAdmissionPolicy()
 	s.failsOnce["try Service"] = conflict
 	retryIn := user.reconcile()
-	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "patch Service", "try Service", "patch Service")
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "patch Service", "try Service", "try Service", "patch Service")
 
 	clear(s.fails)
 	s.failsOnce["try Service"] = conflict
 	user.wait(retryIn)
+	return user
+}
+
+func TestPostponedPatchOfTheServicePrecedesTheReleaseOnlyIfItsClaimsConflict(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*server)
+		// want are the requests up to the Deployment's apply.
+		want []string
+	}{
+		"the dry run conflicts": {
+			change: func(*server) {},
+			want:   []string{"try Service", "try Service", "patch Service", "try Service", "apply Deployment"},
+		},
+		"the dry run passes": {
+			change: func(s *server) { clear(s.failsOnce) },
+			want:   []string{"try Service", "apply Deployment"},
+		},
+		"the dry run exceeds a quota": {
+			change: func(s *server) { s.failsOnce["try Service"] = fixture.OverQuota() },
+			want:   []string{"try Service"},
+		},
+		"the cached Application is outdated": {
+			change: func(s *server) {
+				newer := fixture.App()
+				newer.Generation++
+				s.stored["Application"] = newer
+			},
+			want: []string{"try Service"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			user := withDeniedServicePatch(t)
+			c.change(user.s)
+			user.reconcile()
+			if i := slices.Index(user.s.requests, "apply Deployment"); i >= 0 {
+				user.s.requests = user.s.requests[:i+1]
+			}
+			user.expectWrites(c.want...)
+		})
+	}
+}
+
+func TestDryRunAfterAPostponedPatchIsForThePatchedService(t *testing.T) {
+	user := withDeniedServicePatch(t)
 	user.reconcile()
-	if want := []string{"try Service", "patch Service", "try Service", "apply Deployment"}; !slices.Equal(s.requests[:min(4, len(s.requests))], want) {
-		t.Errorf("got the requests %q, want them to begin with %q", s.requests, want)
+	if got := user.s.versions["try Service"]; got == user.s.cached["Service"].GetResourceVersion() {
+		t.Errorf("sent the last dry run at resourceVersion %s, which the patch has replaced", got)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/harness"
@@ -70,6 +71,12 @@ func rewriteDeployments(ctx context.Context, change func(*appsv1.Deployment)) *h
 // "Validating" or "Mutating".
 func addPolicy(ctx context.Context, kind, spec string) (name string) {
 	GinkgoHelper()
+	return addPolicyFor(ctx, appsv1.Resource("deployments"), kind, spec)
+}
+
+// addPolicyFor is like addPolicy, for any resource.
+func addPolicyFor(ctx context.Context, matched schema.GroupResource, kind, spec string) (name string) {
+	GinkgoHelper()
 	if kind == "Mutating" {
 		Expect(env.SkipBefore("1.36", "MutatingAdmissionPolicy is served", Skip)).To(Succeed())
 	}
@@ -83,8 +90,8 @@ metadata: {name: %s}
 spec:
   matchConstraints:
     namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
-    resourceRules: [{apiGroups: [apps], apiVersions: [v1], resources: [deployments], operations: [CREATE, UPDATE]}]%s`,
-		version, kind, name, namespace, spec))).To(Succeed())
+    resourceRules: [{apiGroups: [%q], apiVersions: [v1], resources: [%s], operations: [CREATE, UPDATE]}]%s`,
+		version, kind, name, namespace, matched.Group, matched.Resource, spec))).To(Succeed())
 	actions := ""
 	if kind == "Validating" {
 		actions = ", validationActions: [Deny]"
