@@ -18,7 +18,7 @@ var specPath = fieldpath.MakePathOrDie("spec")
 
 // unmanagedMessage names the list items that a child has besides those of the spec, such as a variable of another manager. The operator
 // leaves them in place, but users should know that the child has more than the spec says.
-func unmanagedMessage(result *outcome.Result) string {
+func unmanagedMessage(result *outcome.Result, except ...string) string {
 	if result.Live == nil || result.Intent == nil || result.Intent.Fits(result.Live) {
 		return ""
 	}
@@ -42,6 +42,9 @@ func unmanagedMessage(result *outcome.Result) string {
 				owners[displayPath(part.String())] = append(owners[displayPath(part.String())], fmt.Sprintf("%q", entry.Name))
 			}
 		})
+	}
+	for _, field := range except {
+		delete(owners, field)
 	}
 	unownedItems := map[string][]string{}
 	unowned.Iterate(func(path fieldpath.Path) {
