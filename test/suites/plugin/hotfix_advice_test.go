@@ -79,6 +79,24 @@ var _ = Describe("The advice on a hotfix", func() {
 		}),
 	)
 
+	DescribeTable("before an apply has one command for all fields of an owner", func(ctx SpecContext, policy string, want ...string) {
+		spec := "{image: a:1, env: [{name: LOG, value: info}], hotfixPolicy: " + policy + "}"
+		applyFile(ctx, serverSide, spec)
+		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+		edit(ctx, "kubectl-edit", theDeployment(ctx), containerPatch("image: a:fix, env: [{name: LOG, value: debug}]"))
+
+		commands := commandsIn(plugin(ctx, "conflicts", "--field-manager=kubectl", "--filename="+writeFile(manifest(spec))).stdout)
+		Expect(commands).To(HaveLen(len(want)))
+		for i, command := range commands {
+			Expect(command).To(ContainSubstring(want[i]))
+		}
+		Expect(pasteWithInput(ctx, commands[len(commands)-1], "y\n").code).To(BeZero())
+		Eventually(ctx, theContainer).Should(HaveField("Image", "a:1"))
+	},
+		Entry("under Share", "Share", "take web --shared", "take web --object"),
+		Entry("under Absorb, which needs no take --shared", "Absorb", "take web --object"),
+	)
+
 	It("ends in the command while the pods fail", withControllers, func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, "{image: a:1}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=does-not-exist:1")
