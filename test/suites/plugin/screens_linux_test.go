@@ -107,6 +107,11 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		succeeds(ctx, "wait", name)
 		Eventually(ctx, status).Should(ContainSubstring("3/3 endpoints"))
 		expectScreen(ctx, "status-after-keep", "status "+name)
+
+		By("changing one variable, and adding another")
+		mustKubectl(ctx, "set", "env", "deployment/"+name, "DATABASE_URL=postgres://standby.orders-db.example:5432/checkout", "SKIP_MAIL=true")
+		Eventually(ctx, namedApp(name).conflicts).Should(HaveLen(1))
+		expectScreen(ctx, "conflicts-added", "conflicts "+name)
 	})
 
 	It("for the prediction of an apply", func(ctx SpecContext) {

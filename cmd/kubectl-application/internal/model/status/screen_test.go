@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -100,5 +101,35 @@ func TestACutOffServiceIsDatedByItsOwnCondition(t *testing.T) {
 		func(s *state.State) { s.App.Status.Conditions[1].LastTransitionTime.Time = since })
 	if !r.VerdictSince.Time.Equal(since) {
 		t.Errorf("got %v, want %v", r.VerdictSince, since)
+	}
+}
+
+// Under Recreate, the condition Progressing keeps naming the ReplicaSet of the bad release after a return to the earlier one.
+func TestRollbackIsNotOfferedOnceTheReturnFromABadReleaseHasRolledOut(t *testing.T) {
+	for name, tc := range map[string]struct {
+		history   []v1alpha1.Revision
+		isOffered bool
+	}{
+		"the return has rolled out":  {history: []v1alpha1.Revision{{Number: 1}, {Number: 2}, {Number: 3}}},
+		"the return has not started": {history: []v1alpha1.Revision{{Number: 1}, {Number: 2}}, isOffered: true},
+	} {
+		r := reportAfter(statustest.Waiting("CrashLoopBackOff", true), func(s *state.State) {
+			s.App.Status.History = tc.history
+			s.Deployment = fixture.Deployment(fixture.Counts(3, 3, 0))
+			s.Deployment.Status.ReadyReplicas = 0
+			s.Deployment.Status.Conditions[0].LastUpdateTime.Time = statustest.Now.Add(-time.Hour)
+			s.Deployment.Status.Conditions[0].Message = `ReplicaSet "web-bad" has successfully progressed.`
+
+			var bad, good appsv1.ReplicaSet
+			bad.Annotations = map[string]string{"deployment.kubernetes.io/revision": "2"}
+			bad.Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: "web:bad"}}
+			good.Name = "web-good"
+			good.Annotations = map[string]string{"deployment.kubernetes.io/revision": "3", "deployment.kubernetes.io/revision-history": "1"}
+			good.Spec.Template = s.Deployment.Spec.Template
+			s.ReplicaSets = []appsv1.ReplicaSet{bad, good}
+		})
+		if got := r.Rollback != ""; got != tc.isOffered {
+			t.Errorf("%s: the screen offers a rollback: %t, want %t", name, got, tc.isOffered)
+		}
 	}
 }

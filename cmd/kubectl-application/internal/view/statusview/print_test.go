@@ -147,6 +147,7 @@ func TestStatusOutputIsEscaped(t *testing.T) {
 		r.History = []v1alpha1.Revision{{Image: odd}}
 		r.Pods = []status.PodProblem{{Reason: odd, Message: odd, Advice: odd}}
 		r.Warnings = []status.Warning{{Message: odd}}
+		r.NotableWarnings = r.Warnings
 		r.Cautions = []conflicts.Caution{{Text: odd, Command: odd}}
 		narrow := cli.Terminal{IsTerminal: true, Width: 30}
 		out := screenOf(narrow, r) + listOf(t, Printer{Terminal: narrow}, r) + listOf(t, Printer{Format: wide}, r)
@@ -174,6 +175,23 @@ func TestStatusNamesMutatedFieldsOnceWithOrWithoutAnEvent(t *testing.T) {
 		}))
 		if got := strings.Count(out, message); got != tc.want {
 			t.Errorf("%s: the screen has the message %d times, want %d:\n%s", name, got, tc.want, out)
+		}
+	}
+}
+
+func TestWideListDatesAnOutageOnlyInATerminal(t *testing.T) {
+	report := reportOn(func(s *state.State) {
+		s.Deployment = fixture.Deployment(fixture.Counts(3, 3, 0))
+		s.App.Status.Conditions[0].LastTransitionTime.Time = statustest.Now.Add(-9 * time.Hour)
+		s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{
+			Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, ObservedGeneration: s.App.Generation,
+			LastTransitionTime: metav1.NewTime(statustest.Now.Add(-time.Minute)),
+		})
+	})
+	for want, terminal := range map[string]cli.Terminal{"60s": {IsTerminal: true, Width: 80}, "9h": {}} {
+		headings, row, _ := strings.Cut(listOf(t, Printer{Terminal: terminal, Format: wide}, report), "\n")
+		if got := strings.Fields(row[strings.Index(headings, "SINCE"):])[0]; got != want {
+			t.Errorf("in the terminal %+v, SINCE is %s, want %s", terminal, got, want)
 		}
 	}
 }

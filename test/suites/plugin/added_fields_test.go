@@ -1,0 +1,156 @@
+package plugin
+
+import (
+	"context"
+	"html"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+var _ = Describe("A field that a hotfix has added", func() {
+	const (
+		addedVariable = `.spec.template.spec.containers[name="app"].env[name="SKIP"]`
+		before        = "hotfixPolicy: Absorb, env: [{name: LOG, value: info}]"
+		onlyChanged   = "hotfixPolicy: Absorb, env: [{name: LOG, value: debug}]"
+		withAdded     = "hotfixPolicy: Absorb, env: [{name: LOG, value: debug}, {name: SKIP, value: secret-value}]"
+	)
+	givenHotfix := func(ctx context.Context, fields string) {
+		givenSynced(ctx, "{image: a:1, "+fields+"}")
+		mustKubectl(ctx, "set", "env", "deployment/web", "LOG=debug", "SKIP=secret-value")
+		awaitConflicts(ctx)
+	}
+
+	It("is named without its value wherever somebody decides, and the fields of tools are not", func(ctx SpecContext) {
+		givenSynced(ctx, "{image: a:1, "+before+"}")
+		mustKubectl(ctx, "rollout", "restart", "deployment/web")
+		edit(ctx, "Reloader", theDeployment(ctx), containerPatch("env: [{name: STAKATER_SETTINGS_CONFIGMAP, value: '1'}]"))
+		edit(ctx, "injector", theDeployment(ctx), "spec: {template: {spec: {containers: [{name: mesh, image: mesh}]}}}")
+		givenHotfix(ctx, before)
+
+		for name, text := range textsBeforeDecision(ctx) {
+			Expect(text).To(ContainSubstring(addedVariable), name)
+			Expect(text).To(MatchRegexp(`Put them into \w+ manifest.*, or remove them`), name)
+			Expect(text).NotTo(MatchRegexp("secret-value|restartedAt|STAKATER|mesh"), name)
+		}
+	})
+
+	It("is named once under Yield, beside the command that removes it", func(ctx SpecContext) {
+		givenHotfix(ctx, before+", conflictPolicy: Yield")
+		screen, removal, _ := strings.Cut(statusText(ctx), "take web --remove")
+		Expect(removal).To(ContainSubstring(addedVariable))
+		for _, text := range []string{screen, syncedMessage(ctx)} {
+			_, rest, isNamed := strings.Cut(text, addedVariable)
+			Expect(isNamed).To(BeTrue(), text)
+			Expect(rest).NotTo(ContainSubstring(addedVariable))
+		}
+	})
+
+	debug := corev1.EnvVar{Name: "LOG", Value: "debug"}
+	info := corev1.EnvVar{Name: "LOG", Value: "info"}
+	skip := corev1.EnvVar{Name: "SKIP", Value: "secret-value"}
+	DescribeTable("follows the decision to the next release and a recreated Deployment, if the user",
+		func(ctx SpecContext, file string, want []corev1.EnvVar, decide func(context.Context)) {
+			givenHotfix(ctx, before)
+			decide(ctx)
+			Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+			expectNextRelease(ctx, file)
+			Expect(theContainer(ctx).Env).To(Equal(want))
+			Expect(statusText(ctx)).NotTo(ContainSubstring("not in the spec"))
+			Expect(recreatedPods(ctx).Containers[0].Env).To(Equal(want))
+		},
+		Entry("keeps it with kubectl", withAdded, []corev1.EnvVar{debug, skip}, func(ctx context.Context) {
+			givenSynced(ctx, "{image: a:1, "+withAdded+"}")
+		}),
+		Entry("removes it with kubectl", before, []corev1.EnvVar{info}, func(ctx context.Context) {
+			mustKubectl(ctx, "set", "env", "deployment/web", "SKIP-")
+			mustKubectl(ctx, "set", "env", "deployment/web", "LOG=info")
+		}),
+		Entry("runs keep, and copies it", withAdded, []corev1.EnvVar{debug, skip}, func(ctx context.Context) {
+			succeeds(ctx, "keep", "web", "--all", "--yes")
+		}),
+		Entry("runs the printed removal, and then keep", onlyChanged, []corev1.EnvVar{debug}, func(ctx context.Context) {
+			pasteRemoval(ctx, statusText(ctx))
+			succeeds(ctx, "keep", "web", "--all", "--yes")
+		}),
+		Entry("runs take, and then its printed removal", before, []corev1.EnvVar{info}, func(ctx context.Context) {
+			pasteRemoval(ctx, plugin(ctx, "take", "web", "--all", "--yes").stderr)
+		}),
+	)
+
+	Context("and that a changed mount refers to", func() {
+		const addedVolume = `.spec.template.spec.volumes[name="rescue"]`
+		mounting := func(volume string) string {
+			return "hotfixPolicy: Absorb, volumes: [{name: " + volume + ", emptyDir: {}}], volumeMounts: [{name: " + volume + ", mountPath: /data}]"
+		}
+		expectVolumeFromNowOn := func(ctx context.Context, volume string) {
+			GinkgoHelper()
+			expectNextRelease(ctx, mounting(volume))
+			Expect(theDeployment(ctx).Spec.Template.Spec.Volumes).To(ConsistOf(HaveField("Name", volume)))
+			Expect(recreatedPods(ctx).Volumes).To(ConsistOf(HaveField("Name", volume)))
+		}
+		sayThatItIsNeeded := func() OmegaMatcher {
+			return And(ContainSubstring(addedVolume), MatchRegexp("manifest (or Helm values )?need"), Not(MatchRegexp("--remove|remove them")))
+		}
+		BeforeEach(func(ctx SpecContext) {
+			givenSynced(ctx, "{image: a:1, "+mounting("data")+"}")
+			mustKubectl(ctx, "patch", "deployment/web", "--patch=spec: {template: {spec: {volumes: [{name: rescue, emptyDir: {}}], "+
+				"containers: [{name: app, volumeMounts: [{name: rescue, mountPath: /data}]}]}}}")
+			awaitConflicts(ctx)
+		})
+
+		It("is not offered for removal, before or after keep", func(ctx SpecContext) {
+			for name, text := range textsBeforeDecision(ctx) {
+				Expect(text).To(sayThatItIsNeeded(), name)
+			}
+			succeeds(ctx, "keep", "web", "--all", "--yes")
+			Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+			Expect(statusText(ctx)).To(sayThatItIsNeeded())
+			Expect(succeeds(ctx, "take", "web", "--all", "--manager=kubectl-patch", "--yes")).To(sayThatItIsNeeded())
+			expectVolumeFromNowOn(ctx, "rescue")
+		})
+
+		It("can be removed after take", func(ctx SpecContext) {
+			succeeds(ctx, "take", "web", "--all", "--yes")
+			Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+			pasteRemoval(ctx, statusText(ctx))
+			expectVolumeFromNowOn(ctx, "data")
+		})
+	})
+})
+
+// textsBeforeDecision returns each text on which somebody can decide a conflict, up to its first question.
+func textsBeforeDecision(ctx context.Context) map[string]string {
+	_, cautions, _ := strings.Cut(succeeds(ctx, "owners", "web", "--output=html"), "Before you decide")
+	cautions, _, _ = strings.Cut(cautions, "</div>")
+	texts := map[string]string{"the operator's message": theApplication(ctx).Status.Message, "the page": html.UnescapeString(cautions)}
+	for _, command := range []string{"status web", "conflicts web", "resolve web", "keep web --all", "take web --all"} {
+		r := plugin(ctx, strings.Fields(command)...)
+		beforeQuestion, _, _ := strings.Cut(r.stderr, "? [")
+		texts[command] = r.stdout + beforeQuestion
+	}
+	return texts
+}
+
+func pasteRemoval(ctx context.Context, text string) {
+	GinkgoHelper()
+	removals := slices.DeleteFunc(commandsIn(text), func(command string) bool { return !strings.Contains(command, "--remove") })
+	Expect(removals).To(HaveLen(1), text)
+	r := pasteWithInput(ctx, removals[0], "y\n")
+	Expect(r.code).To(BeZero(), r.stderr)
+}
+
+// recreatedPods deletes the Deployment, and returns the pod spec of its successor.
+func recreatedPods(ctx context.Context) corev1.PodSpec {
+	GinkgoHelper()
+	deleted := theDeployment(ctx)
+	Expect(env.Client.Delete(ctx, deleted)).To(Succeed())
+	recreated := &appsv1.Deployment{}
+	Eventually(func() error { return env.Client.Get(ctx, client.ObjectKeyFromObject(deleted), recreated) }).Should(Succeed())
+	return recreated.Spec.Template.Spec
+}
