@@ -80,6 +80,9 @@ func TestWithAPIServer(t *testing.T) {
 		f.Expect(f.configs()).To(ConsistOf(next))
 	})
 
+	t.Run("with a hotfix", func(t *testing.T) { testHotfixes(t, setUp, operator) })
+	t.Run("with a new configuration", func(t *testing.T) { testConfigurations(t, setUp) })
+
 	t.Run("keeps the passwords and reports no failure while the cache lags", func(t *testing.T) {
 		testLaggingCache(t, admin, operator)
 	})
@@ -220,8 +223,7 @@ func startAPIServer(t *testing.T) (admin client.WithWatch, operator *rest.Config
 	return admin, user.Config()
 }
 
-// startManager runs a manager without controllers until stop is called or the test ends.
-func startManager(f *fixture, restConfig *rest.Config, logger logr.Logger) (mgr ctrl.Manager, stop func()) {
+func newManager(f *fixture, restConfig *rest.Config, logger logr.Logger) ctrl.Manager {
 	f.t.Helper()
 	mgr, err := ctrl.NewManager(restConfig, ctrl.Options{
 		Logger:     logger,
@@ -229,7 +231,13 @@ func startManager(f *fixture, restConfig *rest.Config, logger logr.Logger) (mgr 
 		Controller: config.Controller{SkipNameValidation: new(true)}, // for go test -count
 	})
 	f.Expect(err).NotTo(HaveOccurred())
+	return mgr
+}
 
+// startManager runs a manager without controllers until stop is called or the test ends.
+func startManager(f *fixture, restConfig *rest.Config, logger logr.Logger) (mgr ctrl.Manager, stop func()) {
+	f.t.Helper()
+	mgr = newManager(f, restConfig, logger)
 	ctx, cancel := context.WithCancel(f.t.Context())
 	done := make(chan error, 1)
 	go func() { done <- mgr.Start(ctx) }()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -53,6 +54,18 @@ func newFixture(t *testing.T, c client.Client, object client.Object) *fixture {
 func (f *fixture) reconcile(r *Reconciler) error {
 	_, err := reconcile.AsReconciler(r.children.Client, r).Reconcile(f.t.Context(), ctrl.Request{NamespacedName: f.key})
 	return err
+}
+
+// release edits the Store, and reconciles it.
+func (f *fixture) release(r *Reconciler, change func(*storev1.StoreSpec)) {
+	f.t.Helper()
+	edit(f, &storev1.Store{}, func(store *storev1.Store) { change(&store.Spec) })
+	f.Expect(f.reconcile(r)).To(Succeed())
+}
+
+func (f *fixture) container() corev1.Container {
+	f.t.Helper()
+	return get(f, &appsv1.StatefulSet{}).Spec.Template.Spec.Containers[0]
 }
 
 func (f *fixture) synced() *metav1.Condition {
