@@ -3,6 +3,7 @@ package envtest
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -11,8 +12,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
@@ -146,5 +149,35 @@ func TestRemainingNamesAnAtomicFieldWhoseUndoneEditWouldKeepBlocking(t *testing.
 				t.Errorf("the next release is %s, want %s", got, c.wantRelease)
 			}
 		})
+	}
+}
+
+func TestRotatedCreateOnlyValueIsNoEndedHotfix(t *testing.T) {
+	for name, next := range map[string]runtime.ApplyConfiguration{
+		"the next configuration omits it":          corev1ac.ConfigMap("a", ""),
+		"the next configuration has its own value": settings("a", "supplied"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFamily(t)
+			absorb := ssa.Options{AbsorbHotfixes: true}
+			generated := ssa.CreateOnly(settings("a", "generated"), fieldpath.MakePathOrDie("data", "key"))
+			f.release(generated, absorb)
+			f.editSettings("kubectl-edit", "a", "rotated")
+			f.release(generated, absorb)
+			f.mustApplySet(setOf(generated), absorb, "a=Unchanged")
+			f.release(next, absorb)
+			f.wantSettings("a", "rotated")
+		})
+	}
+}
+
+func TestConditionAdvisesNoEditOfAControllersField(t *testing.T) {
+	f := newFamily(t)
+	absorb := ssa.Options{AbsorbHotfixes: true}
+	f.release(settings("a", "1"), absorb)
+	f.editSettings("canary", "a", "2")
+	result := f.mustApplySet(setOf(settings("a", "1")), absorb, "a=Blocked")
+	if got := *result.Condition("Synced", nil).Message; strings.Contains(got, "kubectl") {
+		t.Errorf("got the message %q, want no advice on a hotfix", got)
 	}
 }
