@@ -20,6 +20,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/internal/takeover"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
 // Decision says how an Application must treat an existing object.
@@ -71,6 +72,18 @@ func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	return labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue && !looksOrphaned
 }
 
+// maxFinalizerText bounds the names of an object's finalizers in a verdict, in bytes.
+const maxFinalizerText = 512
+
+// describeFinalizers returns the clause that names the finalizers of an object, or "" if it has none.
+func describeFinalizers(live ownership.Object) string {
+	if len(live.GetFinalizers()) == 0 {
+		return ""
+	}
+	names := slices.Sorted(slices.Values(live.GetFinalizers()))
+	return " (its finalizers: " + printable.Line(strings.Join(names, ", "), maxFinalizerText) + ")"
+}
+
 // Of returns the verdict on a live object. Its metadata is enough if the object has a controller. Otherwise a
 // Deployment must be passed whole, typed or unstructured, so that its selector and containers are checked.
 func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
@@ -81,11 +94,11 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	}
 	switch objection := objection(live, owner, app); {
 	case control == takeover.Terminating:
-		return Verdict{Wait, "is being deleted; a new one is created once it is gone"}
+		return Verdict{Wait, "is being deleted; a new one is created once it is gone" + describeFinalizers(live)}
 	case control == takeover.Controlled:
 		return Verdict{Own, ""}
 	case control == takeover.ForeignTerminating:
-		return Verdict{Wait, "is being deleted and does not belong to this Application; a new one is created once it is gone"}
+		return Verdict{Wait, "is being deleted and does not belong to this Application; a new one is created once it is gone" + describeFinalizers(live)}
 	case control == takeover.Foreign && owner.Kind == v1alpha1.Kind && owner.Name == app.Name && owner.APIVersion == v1alpha1.SchemeGroupVersion.String():
 		return Verdict{Wait, "belongs to an earlier Application with the same name; " +
 			"a new one is created once the garbage collector has removed it"}

@@ -32,3 +32,18 @@ var _ = Describe("An Application that is being deleted", func() {
 		eventuallyGone(ctx, applicationStub())
 	})
 })
+
+var _ = It("The message on a deleted Deployment names the finalizers that still hold it", func(ctx SpecContext) {
+	given(ctx, "{image: 'a:1'}")
+	Expect(env.MergeYAML(ctx, "guard", deploymentStub(), "{metadata: {finalizers: [example.com/guard, example.com/backup]}}")).To(Succeed())
+	Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+	write(ctx, "{image: 'a:2'}")
+	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonTerminating,
+		ContainSubstring("(its finalizers: example.com/backup, example.com/guard)")))
+
+	Expect(env.MergeYAML(ctx, "guard", deploymentStub(), "{metadata: {finalizers: [example.com/guard]}}")).To(Succeed())
+	Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("(its finalizers: example.com/guard)")))
+	Expect(env.MergeYAML(ctx, "guard", deploymentStub(), "{metadata: {finalizers: null}}")).To(Succeed())
+	eventuallySynced(ctx)
+	Expect(liveImage(ctx)).To(Equal("a:2"))
+})
