@@ -12,6 +12,8 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -25,6 +27,18 @@ import (
 
 // BenchmarkScrape measures a whole scrape of 3,000 Applications with three problems each, from the cache to the response.
 func BenchmarkScrape(b *testing.B) {
+	b.Run("in conflict", func(b *testing.B) { benchmarkScrape(b, func(*v1alpha1.Application) {}) })
+	b.Run("rolling out with a partial Deployment", func(b *testing.B) {
+		benchmarkScrape(b, func(app *v1alpha1.Application) {
+			meta.FindStatusCondition(app.Status.Conditions, "Ready").Reason = "Progressing"
+			app.Status.DeploymentStatus = &appsv1.DeploymentStatus{Replicas: 5, UpdatedReplicas: 2, AvailableReplicas: 3, UnavailableReplicas: 2}
+			app.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec":{"progressDeadlineSeconds":900,"template":{"spec":{"containers":[` +
+				`{"name":"proxy","image":"proxy:1","env":[{"name":"TOKEN","valueFrom":{"secretKeyRef":{"name":"proxy","key":"token"}}}]}]}}}}`)}
+		})
+	})
+}
+
+func benchmarkScrape(b *testing.B, change func(*v1alpha1.Application)) {
 	const maxAllocated = 6 << 20
 	list := &v1alpha1.ApplicationList{}
 	for i := range 3000 {
@@ -34,6 +48,7 @@ func BenchmarkScrape(b *testing.B) {
 			metav1.Condition{Type: "Ready", Status: "False", Reason: "FieldConflict"},
 			metav1.Condition{Type: "Synced", Status: "False", Reason: "FieldConflict"})
 		app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "Deployment", Field: ".spec.replicas", Manager: "kubectl"}}
+		change(&app)
 		list.Items = append(list.Items, app)
 	}
 	registry := prometheus.NewRegistry()
