@@ -29,6 +29,18 @@ func waitFails(ctx context.Context) string {
 }
 
 var _ = Describe("The wait command", withControllers, func() {
+	It("keeps waiting for a deleted Deployment while no operator updates the status", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'a:1'}")
+		mustKubectl(ctx, "wait", "appl/web", "--for=condition=Ready")
+		Expect(env.StopOperator()).To(Succeed())
+		mustKubectl(ctx, "delete", "deployment/web")
+		r := plugin(ctx, "wait", "web", "--timeout=2s")
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(ContainSubstring("Deployment web, which does not exist"))
+		succeeds(ctx, "wait", "web")
+	})
+
 	It("waits for the Applications of a directory or of standard input, across namespaces", func(ctx SpecContext) {
 		other, err := env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
