@@ -33,6 +33,7 @@ import (
 
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/manual"
 )
 
 const root = "../../../.."
@@ -138,9 +139,14 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 		g.Expect(string(binary)).To(Equal(architecture), "the binary for %s", architecture)
 	}
 
-	// Deploy again under the same tag, this time with the real operator.
-	output, err := runMake(t, "deploy", "IMAGE="+repository+":v1", "KUBECONFIG="+c.Kubeconfig(), "PLATFORMS=linux/"+runtime.GOARCH, "VERSION=")
+	// Deploy again under the same tag, this time with the real operator, and with a shard.
+	output, err := runMake(t, "deploy", "IMAGE="+repository+":v1", "KUBECONFIG="+c.Kubeconfig(), "PLATFORMS=linux/"+runtime.GOARCH, "VERSION=",
+		"OVERLAY="+splitCluster(t))
 	g.Expect(err).NotTo(HaveOccurred(), output)
+	shard := &appsv1.Deployment{}
+	g.Expect(admin.Get(ctx, client.ObjectKey{Namespace: "application-operator-blue", Name: "application-operator-blue"}, shard)).To(Succeed())
+	g.Expect(shard.Spec.Template.Spec.Containers[0].Image).To(HavePrefix(repository))
+	g.Expect(shard.Status.AvailableReplicas).To(BeEquivalentTo(2))
 	args, binary := pull(runtime.GOARCH)
 	path := filepath.Join(t.TempDir(), binaryName)
 	g.Expect(os.WriteFile(path, binary, 0o700)).To(Succeed())
@@ -165,4 +171,18 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	defer response.Body.Close()
 	g.Expect(response).To(HaveHTTPStatus(http.StatusOK))
 	g.Expect(operator.Stop()).To(Succeed())
+}
+
+// splitCluster writes the manual's overlays for the main operator and a shard, and returns their root.
+func splitCluster(t *testing.T) string {
+	g := NewWithT(t)
+	overlays, err := manual.Manifests("deploy/docs/several-operators.md", "## Split a cluster")
+	g.Expect(err).NotTo(HaveOccurred())
+	folder := t.TempDir()
+	g.Expect(os.CopyFS(filepath.Join(folder, "deploy"), os.DirFS(filepath.Join(root, "deploy")))).To(Succeed())
+	for i, overlay := range []string{"operators/main", "operators/blue", "."} {
+		g.Expect(os.MkdirAll(filepath.Join(folder, overlay), 0o700)).To(Succeed())
+		g.Expect(os.WriteFile(filepath.Join(folder, overlay, "kustomization.yaml"), []byte(overlays[i]), 0o600)).To(Succeed())
+	}
+	return folder
 }
