@@ -244,17 +244,20 @@ func moveChart(j *journey, values string) {
 func moveChartAfterHotfix(j *journey) {
 	m := newChartMove(j, "staging.yaml")
 	m.kubectl("scale", "deployment/web", "--replicas=6")
+	m.kubectl("set", "image", "deployment/web", "deployment/worker", "*=shop:fix")
 	m.recordPods()
 	m.prepareChart()
 	m.handOver()
 	m.refuses(m.adopt.Script, ".spec.replicas")
 
-	m.edit(m.values, strings.NewReplacer("replicaCount: 2", "replicaCount: 6").Replace)
+	m.edit(m.values, strings.NewReplacer("replicaCount: 2", "replicaCount: 6\nimage: {tag: fix}").Replace)
 	m.run(m.upgrade)
+	m.refuses(m.adopt.Script, "app.kubernetes.io/version")
+	m.run("kubectl application take web --all --namespace shop")
 	m.run(m.adopt.Script)
 	m.expectSamePods()
 
-	m.edit(m.values, strings.NewReplacer("replicaCount: 6", "replicaCount: 3\nimage: {tag: '2'}").Replace)
+	m.edit(m.values, strings.NewReplacer("replicaCount: 6", "replicaCount: 3", "{tag: fix}", "{tag: '2'}").Replace)
 	m.run(m.release)
 	m.expectAsUntouchedChart()
 }
@@ -275,6 +278,8 @@ func moveChartAfterUndo(j *journey) {
 	m.edit(m.values, strings.NewReplacer(badImage, "").Replace)
 	m.refuses(check, "name: BAD")
 	m.edit(m.values, strings.NewReplacer(badVariable, "").Replace)
+	m.refuses(check, "app.kubernetes.io/version: bad")
+	m.run(plainUpgrade)
 	m.run("! " + check + " | grep '^[-+] ' | grep -v generation:")
 
 	m.move()
@@ -321,4 +326,8 @@ func cureFailedUpgrade(j *journey) {
 
 	m.run(m.release)
 	m.expectImage("shop:1")
+
+	j.t.Log("failing an upgrade in a shell that goes on after an error")
+	m.edit(m.values, func(text string) string { return text + "not YAML" })
+	m.refuses("set +e\n"+m.release, "failed to parse")
 }

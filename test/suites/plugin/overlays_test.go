@@ -138,8 +138,10 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	protect, err := manual.Script("deploy/docs/adopt.md", "## kubectl apply --prune")
 	Expect(err).NotTo(HaveOccurred())
 	r.run(ctx, o, strings.NewReplacer("/web", "/web-prod", "shop", "shop-prod").Replace(protect))
-	release, err := manual.Script("deploy/docs/other-tools.md", "## Keep generated ConfigMaps and Secrets")
+	scripts, err := manual.Scripts("deploy/docs/other-tools.md", "## Keep generated ConfigMaps and Secrets")
 	Expect(err).NotTo(HaveOccurred())
+	Expect(scripts).To(HaveLen(2))
+	preview, release := scripts[0], scripts[1]
 	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  replicas: 1\n  hotfixPolicy: Absorb\n")
 	r.run(ctx, o, release)
 
@@ -166,6 +168,16 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	r.run(ctx, o, release)
 	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("south"))
 	Expect(r.run(ctx, o, allZones).stdout).To(Equal("south"), "the last command should prune the old ConfigMaps")
+
+	By("previewing and pruning an Application that has left the files")
+	const applications = "kubectl get appl --namespace shop-prod --output=jsonpath={.items[*].metadata.name}"
+	r.write("removed.yaml", "apiVersion: application.mycompany.io/v1alpha1\nkind: Application\n"+
+		"metadata: {name: old, labels: {stage: "+o.name+"}}\nspec: {image: a}")
+	r.run(ctx, o, "kubectl apply --namespace shop-prod --filename=removed.yaml")
+	Expect(r.run(ctx, o, preview).stdout).To(ContainSubstring("/old pruned"))
+	Expect(r.run(ctx, o, applications).stdout).To(Equal("old "+o.deployments))
+	r.run(ctx, o, release)
+	Eventually(func() string { return r.run(ctx, o, applications).stdout }).Should(Equal(o.deployments))
 
 	By("releasing new settings while a hotfix of envFrom is yielded")
 	const hotfix = `[{"op": "add", "path": "/spec/template/spec/containers/0/envFrom/-", "value": {"secretRef": {"name": "fix"}}}]`

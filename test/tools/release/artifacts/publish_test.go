@@ -57,6 +57,7 @@ done`)},
 	notes := attached["notes"]
 	for _, command := range []string{
 		"kubectl apply", "helm upgrade --install", "`oci://registry.example/owner/name/charts`", "upgrade.md#to-a-published-release",
+		"For Argo CD, write the repository as `registry.example/owner/name/charts`",
 		"kubectl krew uninstall", "kubectl krew install", "curl", "gh attestation verify", "=git.example/Owner/Name@" + r.version,
 	} {
 		g.Expect(notes).To(ContainSubstring(command))
