@@ -51,34 +51,31 @@ var _ = Describe("A field that a hotfix has added", func() {
 		}
 	})
 
-	debug := corev1.EnvVar{Name: "LOG", Value: "debug"}
-	info := corev1.EnvVar{Name: "LOG", Value: "info"}
-	skip := corev1.EnvVar{Name: "SKIP", Value: "secret-value"}
 	DescribeTable("follows the decision to the next release and a recreated Deployment, if the user",
-		func(ctx SpecContext, file string, want []corev1.EnvVar, decide func(context.Context)) {
+		func(ctx SpecContext, file string, want []string, decide func(context.Context)) {
 			givenHotfix(ctx, before)
 			decide(ctx)
 			Eventually(ctx, synced).Should(BeEquivalentTo("True"))
 			expectNextRelease(ctx, file)
-			Expect(theContainer(ctx).Env).To(Equal(want))
+			Expect(assignments(theContainer(ctx))).To(Equal(want))
 			Expect(statusText(ctx)).NotTo(ContainSubstring("not in the spec"))
-			Expect(recreatedPods(ctx).Containers[0].Env).To(Equal(want))
+			Expect(assignments(recreatedPods(ctx).Containers[0])).To(Equal(want))
 		},
-		Entry("keeps it with kubectl", withAdded, []corev1.EnvVar{debug, skip}, func(ctx context.Context) {
+		Entry("keeps it with kubectl", withAdded, []string{"LOG=debug", "SKIP=secret-value"}, func(ctx context.Context) {
 			givenSynced(ctx, "{image: a:1, "+withAdded+"}")
 		}),
-		Entry("removes it with kubectl", before, []corev1.EnvVar{info}, func(ctx context.Context) {
+		Entry("removes it with kubectl", before, []string{"LOG=info"}, func(ctx context.Context) {
 			mustKubectl(ctx, "set", "env", "deployment/web", "SKIP-")
 			mustKubectl(ctx, "set", "env", "deployment/web", "LOG=info")
 		}),
-		Entry("runs keep, and copies it", withAdded, []corev1.EnvVar{debug, skip}, func(ctx context.Context) {
+		Entry("runs keep, and copies it", withAdded, []string{"LOG=debug", "SKIP=secret-value"}, func(ctx context.Context) {
 			succeeds(ctx, "keep", "web", "--all", "--yes")
 		}),
-		Entry("runs the printed removal, and then keep", onlyChanged, []corev1.EnvVar{debug}, func(ctx context.Context) {
+		Entry("runs the printed removal, and then keep", onlyChanged, []string{"LOG=debug"}, func(ctx context.Context) {
 			pasteRemoval(ctx, statusText(ctx))
 			succeeds(ctx, "keep", "web", "--all", "--yes")
 		}),
-		Entry("runs take, and then its printed removal", before, []corev1.EnvVar{info}, func(ctx context.Context) {
+		Entry("runs take, and then its printed removal", before, []string{"LOG=info"}, func(ctx context.Context) {
 			pasteRemoval(ctx, plugin(ctx, "take", "web", "--all", "--yes").stderr)
 		}),
 	)
@@ -153,4 +150,11 @@ func recreatedPods(ctx context.Context) corev1.PodSpec {
 	recreated := &appsv1.Deployment{}
 	Eventually(func() error { return env.Client.Get(ctx, client.ObjectKeyFromObject(deleted), recreated) }).Should(Succeed())
 	return recreated.Spec.Template.Spec
+}
+
+func assignments(container corev1.Container) (all []string) {
+	for _, variable := range container.Env {
+		all = append(all, variable.Name+"="+variable.Value)
+	}
+	return all
 }

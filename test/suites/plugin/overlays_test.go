@@ -175,7 +175,7 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 		"metadata: {name: old, labels: {stage: "+o.name+"}}\nspec: {image: a}")
 	r.run(ctx, o, "kubectl apply --namespace shop-prod --filename=removed.yaml")
 	Expect(r.run(ctx, o, preview).stdout).To(ContainSubstring("/old pruned"))
-	Expect(r.run(ctx, o, applications).stdout).To(Equal("old "+o.deployments))
+	Expect(r.run(ctx, o, applications).stdout).To(Equal("old " + o.deployments))
 	r.run(ctx, o, release)
 	Eventually(func() string { return r.run(ctx, o, applications).stdout }).Should(Equal(o.deployments))
 

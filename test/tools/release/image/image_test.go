@@ -176,7 +176,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 // splitCluster writes the manual's overlays for the main operator and a shard, and returns their root.
 func splitCluster(t *testing.T) string {
 	g := NewWithT(t)
-	overlays, err := manual.Manifests("deploy/docs/several-operators.md", "## Split a cluster")
+	overlays, err := manual.Manifests("../deploy/docs/several-operators.md", "## Split a cluster") // this package is deeper than a suite
 	g.Expect(err).NotTo(HaveOccurred())
 	folder := t.TempDir()
 	g.Expect(os.CopyFS(filepath.Join(folder, "deploy"), os.DirFS(filepath.Join(root, "deploy")))).To(Succeed())
