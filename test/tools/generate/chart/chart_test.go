@@ -2,6 +2,8 @@ package main
 
 import (
 	"bytes"
+	"os"
+	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -33,6 +35,10 @@ args:
 - --a
 {{- if .on }}
 - --b
+- --c
+{{- end }}
+{{- if .other }}
+- --d
 {{- end }}
 {{- with .args }}
 {{- toYaml . | nindent 0 }}
@@ -52,7 +58,8 @@ none: []
 `
 	var out bytes.Buffer
 	err := emit(&out, fields{
-		"alert": "{{ $value }} fields", "args": []any{"--a", optional{".on", "--b"}, extraEntries(".args")}, "empty": fields{}, "none": []any{},
+		"alert": "{{ $value }} fields", "empty": fields{}, "none": []any{},
+		"args":  []any{"--a", optional{".on", "--b"}, optional{".on", "--c"}, optional{".other", "--d"}, extraEntries(".args")},
 		"image": expression("{{ .image }}"), "labels": block(".labels"), "list": []any{fields{"name": "x", "text": "one\ntwo\n"}},
 	}, 0)
 	if err != nil || out.String() != want {
@@ -77,6 +84,35 @@ func TestSetChangesAFieldByPath(t *testing.T) {
 	for _, path := range []string{"spec.list.1", "spec.list.b", "spec.args.0.x"} {
 		if _, err := set(object, strings.Split(path, "."), 1); err == nil {
 			t.Errorf("%s: no error", path)
+		}
+	}
+}
+
+func TestEachTemplateNamesItsSourcesAndHasShortLines(t *testing.T) {
+	const root, maxLength = "../../../../", 160
+	files, _ := filepath.Glob(root + "deploy/chart/templates/*")
+	if len(files) == 0 {
+		t.Fatal("found no templates")
+	}
+	for _, file := range files {
+		content, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		comment, _, _ := strings.Cut(string(content), "*/ -}}")
+		_, sources, hasSources := strings.Cut(comment, ":\n")
+		if !hasSources {
+			t.Errorf("%s names no file to edit", file)
+		}
+		for source := range strings.FieldsSeq(sources) {
+			if found, _ := filepath.Glob(root + source); len(found) == 0 {
+				t.Errorf("%s names %s, which does not exist", file, source)
+			}
+		}
+		for line := range strings.SplitSeq(string(content), "\n") {
+			if strings.Contains(line, "{{") && len(line) > maxLength {
+				t.Errorf("%s has a line of %d characters, want at most %d: %s", file, len(line), maxLength, line)
+			}
 		}
 	}
 }

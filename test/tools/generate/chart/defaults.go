@@ -1,13 +1,12 @@
 package main
 
 import (
+	_ "embed"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -15,6 +14,9 @@ import (
 
 // defaultsName names the template that sets absent values. Every other template includes it first.
 const defaultsName = "application-operator.defaults"
+
+//go:embed _defaults.tpl
+var defaults string
 
 // valueSchema is the part of values.schema.json that distinguishes named values from the keys of a free-form map, such as
 // nodeSelector.
@@ -42,43 +44,50 @@ func defaultsTemplate(chart, firstValues string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	lines, err := setDefaults("$.Values", schema, current, first)
+	newer, err := newerValues("", schema, current, first)
 	if err != nil {
 		return "", err
 	}
-	return header + "{{- /* Sets the values that `helm upgrade --reuse-values` omits, because an earlier chart lacked them. */ -}}\n" +
-		fmt.Sprintf("{{- define %q }}\n%s{{- end }}\n", defaultsName, lines), nil
+	text, err := yaml.Marshal(newer)
+	if err != nil {
+		return "", err
+	}
+	filled := strings.Replace(defaults, "NEWER_VALUES\n", escape.Replace(string(text)), 1)
+	return header("deploy/chart/values.yaml", generator+"_defaults.tpl") + filled, nil
 }
 
-// setDefaults returns the directives for the values in parent, which is a template expression, and for all values below them.
-func setDefaults(parent string, schema valueSchema, current, first values) (string, error) {
-	var out strings.Builder
-	for _, key := range slices.Sorted(maps.Keys(current)) {
-		// A key that a null may remove, such as runAsUser for OpenShift, is among the schema's patternProperties instead.
-		if _, isNamed := schema.Properties[key]; !isNamed {
+// newerValues returns the defaults that the first chart lacked, by their path. The prefix is the path of their parent with a dot, or empty.
+func newerValues(prefix string, schema valueSchema, current, first values) (values, error) {
+	newer := values{}
+	// A key that a null may remove, such as runAsUser for OpenShift, is among the schema's patternProperties instead.
+	for key, property := range schema.Properties {
+		path := prefix + key
+		value, hasDefault := current[key]
+		if !hasDefault {
 			continue
 		}
-		if _, released := first[key]; !released {
-			literal := strconv.Quote(`{"value":` + string(current[key]) + `}`)
-			fmt.Fprintf(&out, "{{- if not (hasKey %s %q) }}{{ $_ := set %[1]s %[2]q (fromJson %s).value }}{{ end }}\n", parent, key, literal)
+		if _, isReleased := first[key]; !isReleased {
+			if strings.Count(path, ".") > 1 {
+				return nil, fmt.Errorf("the value %s is nested too deeply: extend the loop in %s_defaults.tpl", path, generator)
+			}
+			newer[path] = value
 		}
-		if len(schema.Properties[key].Properties) == 0 {
+		if len(property.Properties) == 0 {
 			continue
 		}
+
 		var inner, innerFirst values
-		if err := json.Unmarshal(current[key], &inner); err != nil {
-			return "", fmt.Errorf("the default of %s is not a map: %w", key, err)
+		if err := json.Unmarshal(value, &inner); err != nil {
+			return nil, fmt.Errorf("the default of %s is not a map: %w", path, err)
 		}
 		_ = json.Unmarshal(first[key], &innerFirst) // it stays empty if the first chart had no such map
-		lines, err := setDefaults(fmt.Sprintf("(index %s %q)", parent, key), schema.Properties[key], inner, innerFirst)
+		below, err := newerValues(path+".", property, inner, innerFirst)
 		if err != nil {
-			return "", err
+			return nil, err
 		}
-		if lines != "" {
-			fmt.Fprintf(&out, "{{- if kindIs \"map\" (index %s %q) }}\n%s{{- end }}\n", parent, key, lines)
-		}
+		maps.Copy(newer, below)
 	}
-	return out.String(), nil
+	return newer, nil
 }
 
 func readYAML[T any](file string) (content T, err error) {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -111,28 +110,16 @@ func configure(templates []*template) ([]*template, error) {
 	return grantByNamespace(templates)
 }
 
-// podMetadata returns the settings that merge podLabels, commonLabels and podAnnotations with the manifest's own entries. In Helm's merge,
-// the first map that has a key wins, so no value overrides the selector's labels.
+// podMetadata returns the settings for the pods' labels and annotations. podAnnotations can replace the manifest's own entries.
 func podMetadata(t *template) ([]setting, error) {
 	if t == nil {
 		return nil, fmt.Errorf("there is no %s", deployment)
 	}
-	const labels, annotations = "spec.template.metadata.labels", "spec.template.metadata.annotations"
-	var errs []error
-	dict := func(path string) string {
-		entries, _, err := unstructured.NestedStringMap(t.fields, strings.Split(path, ".")...)
-		errs = append(errs, err)
-		words := []string{"dict"}
-		for _, key := range slices.Sorted(maps.Keys(entries)) {
-			words = append(words, strconv.Quote(key), strconv.Quote(entries[key]))
-		}
-		return "(" + strings.Join(words, " ") + ")"
-	}
-	merged := []setting{
-		{deployment, labels, block("merge " + dict("spec.selector.matchLabels") + " .Values.podLabels " + dict(labels) + " " + commonLabels)},
-		{deployment, annotations, block("merge (dict) .Values.podAnnotations " + dict(annotations))},
-	}
-	return merged, errors.Join(errs...)
+	annotations, _, err := unstructured.NestedStringMap(t.fields, "spec", "template", "metadata", "annotations")
+	return []setting{
+		{deployment, "spec.template.metadata.labels", map[string]any{"": included{"application-operator.podLabels", "$"}}},
+		{deployment, "spec.template.metadata.annotations", block("merge (dict) .Values.podAnnotations (" + dict(annotations) + ")")},
+	}, err
 }
 
 // grantByNamespace adds a RoleBinding for each watched namespace. These replace the ClusterRoleBinding if watchNamespaces
