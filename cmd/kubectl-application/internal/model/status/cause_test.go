@@ -180,7 +180,7 @@ func TestReportWarnsOfBudgetsThatSelectTheSamePods(t *testing.T) {
 			}
 			s.Budgets = append(s.Budgets, state.BudgetOf(budget))
 		}
-		if got := New(shell.Target{}, s, nil).firstWarning().message; (got == "") != (tc.want == "") || !strings.Contains(got, tc.want) {
+		if got := firstWarning(New(shell.Target{}, s, nil).Warnings).message; (got == "") != (tc.want == "") || !strings.Contains(got, tc.want) {
 			t.Errorf("%s: the warning is %q", name, got)
 		}
 	}

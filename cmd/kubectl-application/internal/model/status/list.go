@@ -31,7 +31,8 @@ func (l *List) Add(s *state.State) {
 	if l.Redact {
 		conflicts.Redact(conflicting)
 	}
-	l.reports = append(l.reports, newReport(l.Target(s.App.Namespace), s, conflicting, plans))
+	target := l.Target(s.App.Namespace)
+	l.reports = append(l.reports, diagnose(target, s, conflicting, plans).report(target, s))
 }
 
 // Reports returns the reports, problems first. The slice is never nil. The error names the children that could not be

@@ -289,7 +289,7 @@ func TestEventCountAndTimeAreReadFromEveryEventFormat(t *testing.T) {
 		if strings.HasPrefix(name, "single") {
 			want.Count = 1
 		}
-		if diff := cmp.Diff(want, newEvent(&event)); diff != "" {
+		if diff := cmp.Diff(want, allEvents(&state.State{Events: []corev1.Event{event}})[0]); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}
