@@ -7,7 +7,7 @@ The labels that every object has: the chart's own, and commonLabels. In Helm's m
 Pass $, or a dict with these keys:
   Values   the chart's values
   except   the keys that the object sets itself, and that commonLabels therefore cannot set
-  extra    the labels of another value, which take precedence over commonLabels
+  extra    further labels, such as monitoring.labels, which take precedence over commonLabels
 */}}
 {{- define "application-operator.labels" }}
 {{- $own := dict "app.kubernetes.io/name" "application-operator" "app.kubernetes.io/part-of" "application-operator" }}
@@ -26,9 +26,10 @@ Pass $, or a dict with these keys:
 
 {{- /* Removes the nulls from a map. Helm removes only those that have a default, which --reuse-values can lack. */}}
 {{- define "application-operator.removeNulls" }}
-{{- range $key, $value := . }}
+{{- $map := . }}
+{{- range $key, $value := $map }}
   {{- if kindIs "invalid" $value }}
-    {{- $_ := unset $ $key }}
+    {{- $_ := unset $map $key }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -1,6 +1,7 @@
 {{- /*
 The values that were added after the first released chart, by their path. `helm upgrade --reuse-values` omits them if the
 installed chart lacked them, and a template cannot read values.yaml.
+A path GROUP.KEY completes a group that is partly set. runAsUser and runAsGroup have no such path, so that a null removes them.
 */}}
 {{- define "application-operator.newerValues" }}
 NEWER_VALUES

@@ -32,11 +32,11 @@ func sourcesOf(file string) []string {
 	const settings = generator + "settings.go"
 	switch file {
 	case "crd":
-		return []string{"apis/application/v1alpha1/application_types.go", settings}
-	case "rbac":
-		return []string{"controllers/rbac.go", "deploy/rbac/*.yaml", settings}
+		return []string{"apis/application/v1alpha1/*_types.go", settings}
+	case "rbac": // the pattern omits role.yaml, which is generated from rbac.go
+		return []string{"controllers/rbac.go", "deploy/rbac/*_*.yaml", "deploy/components/routes/rule.yaml", settings}
 	case "manager":
-		return []string{"deploy/manager/*.yaml", settings}
+		return []string{"deploy/manager/*.yaml", "deploy/components/webhook/deployment_patch.yaml", settings}
 	default:
 		return []string{"deploy/components/" + file + "/*", settings}
 	}
