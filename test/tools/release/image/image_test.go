@@ -158,6 +158,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	args = slices.Concat(args, []string{
 		"--kubeconfig=" + kubeconfig, "--metrics-bind-address=" + metrics,
 		"--health-probe-bind-address=" + probes, "--pprof-bind-address=" + profiles,
+		"--leader-election-namespace=" + harness.OperatorNamespace, // outside a pod, an operator with a selector has no default
 	})
 	operator, err := c.StartProcess(cluster.ProcessOptions{Name: binaryName, Path: path, Args: args, Output: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
