@@ -13,7 +13,7 @@ import (
 var _ = Describe("When an Application serves no traffic, the status command", withControllers, func() {
 	It("shows the scheduler's message for an unschedulable pod", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
-		Eventually(ctx, statusText).Should(And(ContainSubstring("fail: Unschedulable"), ContainSubstring("Insufficient cpu")))
+		Eventually(ctx, statusText).Should(And(ContainSubstring("has no ready pod: Unschedulable"), ContainSubstring("Insufficient cpu")))
 	})
 
 	It("shows the warning Event of a pod whose container cannot be created", func(ctx SpecContext) {
