@@ -144,7 +144,7 @@ func (u *kubectlUser) try(ctx context.Context, script string) (string, error) {
 		return "", err
 	}
 	script = strings.ReplaceAll(script+" ", "/web ", "/"+u.app+" ")
-	shell := exec.CommandContext(ctx, "sh", "-c", `kubectl() { "$KUBECTL" --namespace="$NAMESPACE" --as="$AS" "$@"; }`+"\n"+script)
+	shell := exec.CommandContext(ctx, "sh", "-c", `kubectl() { "$KUBECTL" --namespace="$NAMESPACE" --as="$AS" "$@"; }`+"\n"+manual.AsPasted(ctx, script))
 	shell.Dir = u.dir
 	shell.Env = append(kubectl.Environ(), "PATH="+u.dir, "KUBECTL="+kubectl.Path, "NAMESPACE="+u.name, "AS="+u.as)
 	output, err := shell.CombinedOutput()

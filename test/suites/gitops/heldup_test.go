@@ -37,7 +37,7 @@ func (m *chartMove) inPods(field string) []string {
 func (m *chartMove) commitBadRelease() []manual.Command {
 	good := m.deployment().Spec.Template.Spec.Containers[0].Image
 	revision := m.kubectl("get", "secrets", "--selector=owner=helm,status=deployed", "--output=jsonpath={.items[0].metadata.labels.version}")
-	m.run("git init --quiet; git config user.name test; git config user.email test@shop.example; git add .; git commit --quiet --message=good")
+	m.run("git init --quiet && git config user.name test && git config user.email test@shop.example && git add . && git commit --quiet --message=good")
 	m.releaseTag("bad")
 	m.run("git commit --all --message=bad")
 
@@ -119,6 +119,6 @@ func keepHashedConfigMap(j *journey) {
 	j.t.Log("rolling back to a ConfigMap that Helm has kept")
 	m.setValue("settings", "{region: east}")
 	m.run(m.release)
-	m.run("helm rollback shop --namespace shop; kubectl application wait web --namespace shop")
+	m.run("helm rollback shop --namespace shop && kubectl application wait web --namespace shop")
 	m.Expect(regionOfPods()).To(Equal("west"))
 }

@@ -67,13 +67,13 @@ func newChartMove(j *journey, values string) *chartMove {
 	return m
 }
 
-// try runs a script until its first failure, and answers its question with yes.
+// try runs a script as a terminal does, and answers its question with yes.
 func (m *chartMove) try(script string) (string, error) {
 	m.t.Helper()
 	kubectl, err := m.env.KubectlCommand(m.t.Context())
 	m.Expect(err).NotTo(HaveOccurred())
 	script = strings.NewReplacer("--namespace shop", "--namespace "+m.namespace, "prod.yaml", m.values).Replace(script)
-	shell := exec.CommandContext(m.t.Context(), "sh", "-ec", script)
+	shell := exec.CommandContext(m.t.Context(), "sh", "-c", manual.AsPasted(m.t.Context(), script))
 	shell.Dir = m.folder
 	shell.Env = append(kubectl.Environ(), "PATH="+filepath.Dir(m.folder)+":"+os.Getenv("PATH"), "HOME="+filepath.Dir(m.folder))
 	shell.Stdin = strings.NewReader("y\n")

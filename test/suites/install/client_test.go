@@ -7,6 +7,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/manual"
 )
 
 var _ = Describe("A program in another module", func() {
@@ -20,9 +22,9 @@ var _ = Describe("A program in another module", func() {
 				"configmap/example")).Error().NotTo(HaveOccurred())
 		})
 		// With the checkout's checksums and -mod=mod, the build needs only modules that are already downloaded.
-		script := `go mod init example.com/client; cp "$CHECKOUT/go.sum" .` + "\n" + section("apis/README.md", "## Go clients")[0] +
+		script := `go mod init example.com/client && cp "$CHECKOUT/go.sum" .` + "\n" + section("apis/README.md", "## Go clients")[0] +
 			"\ngo run -mod=mod -ldflags='-s -w' ."
-		shell := exec.CommandContext(ctx, "sh", "-ec", script)
+		shell := exec.CommandContext(ctx, "sh", "-c", manual.AsPasted(ctx, script))
 		shell.Dir, shell.Env, shell.Stderr = module, append(os.Environ(), "CHECKOUT="+checkout, "KUBECONFIG="+env.Kubeconfig()), GinkgoWriter
 		const listed = "Application: nginxinc/nginx-unprivileged:1.29 hello\n"
 		Expect(shell.Output()).To(BeEquivalentTo(listed + listed + "ConfigMap: Created\n"))

@@ -26,7 +26,7 @@ func helmReleaseSpecs(s *site) {
 		Expect(s.run(ctx, "kubectl apply --server-side -k deploy/default")).To(Succeed())
 		Expect(s.StartOperator(ctx)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
-			Expect(s.run(ctx, "helm uninstall web --namespace shop --ignore-not-found; kubectl delete appl --all --namespace shop")).To(Succeed())
+			Expect(s.run(ctx, "helm uninstall web --namespace shop --ignore-not-found && kubectl delete appl --all --namespace shop")).To(Succeed())
 			Expect(s.StopOperator()).To(Succeed())
 			// The garbage collector may not have discovered the Application kind yet, and would leave the children to
 			// the next spec.

@@ -35,7 +35,7 @@ var _ = Describe("A restore by Velero while the operator runs", withControllers,
 		steps := stepsOf("## With kubectl alone")
 		endWait, giveConsent, listHotfixes, wait, removeConsent := steps[0], steps[1], steps[2], steps[3], steps[4]
 		runSteps := func(steps ...string) string {
-			r := paste(ctx, "set -e\n"+strings.Join(steps, "\n"))
+			r := paste(ctx, manual.AsPasted(ctx, strings.Join(steps, "\n")))
 			Expect(r.code).To(BeZero(), r.stderr)
 			return r.stdout
 		}
