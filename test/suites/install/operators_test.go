@@ -63,6 +63,9 @@ var _ = Describe("An installation", Ordered, Label(onSite), func() {
 		By("switching the main operator to Helm")
 		withHelm, err := manual.Manifests(operatorsPage, "### With Helm")
 		Expect(err).NotTo(HaveOccurred())
+		s.save("values.yaml", values+"monitoring: {enabled: true}\n"+withHelm[0])
+		Expect(s.output(ctx, "helm template deploy/chart --values values.yaml")).To(
+			ContainSubstring("kind: PrometheusRule"), "the appended values should keep the alerts")
 		s.save("values.yaml", values+withHelm[0])
 		s.save("kustomization.yaml", withHelm[1])
 		Expect(s.run(ctx, "kubectl delete -f deploy/components/routes/user_role.yaml")).To(Succeed())
@@ -72,8 +75,12 @@ var _ = Describe("An installation", Ordered, Label(onSite), func() {
 		s.expectReleaseBy(ctx, shardKey, shardKey.Namespace)
 
 		By("removing the shard, and switching back")
+		Expect(s.run(ctx, "kubectl create configmap neighbour --namespace "+shardKey.Namespace)).To(Succeed())
 		follow(uninstallPage, "## A shard")
+		Expect(s.run(ctx, "kubectl get configmap/neighbour --namespace "+shardKey.Namespace)).To(Succeed())
+		Expect(s.Kubectl(ctx, "get", "--kustomize="+s.root, "--ignore-not-found", "--output=name")).To(Equal("namespace/" + shardKey.Namespace + "\n"))
 		s.save("kustomization.yaml", single)
+		s.expectSwitchToStopForPodSecurity(ctx)
 		follow(switchPage, "### From Helm to kustomize")
 		s.expectReleaseBy(ctx, operatorKey, "")
 
@@ -82,11 +89,23 @@ var _ = Describe("An installation", Ordered, Label(onSite), func() {
 		Expect(s.run(ctx, section(switchPage, "### From kustomize to Helm")[0])).NotTo(Succeed(), "the first step should find the misspelt value")
 		s.save("values.yaml", values+"watchNamespaces: [shop]\nrbac: {aggregateClusterRoles: false}")
 		follow(switchPage, "### From kustomize to Helm")
+		follow(switchPage, "### From kustomize to Helm") // a second run must leave an operator too
 		s.expectRestrictedToShop(ctx)
 		s.expectReleaseBy(ctx, operatorKey, "")
 		Expect(podsOfWeb()).To(Equal(before))
 	})
 })
+
+// expectSwitchToStopForPodSecurity checks that the chart stays while its namespace has a pod that the overlay's level would reject.
+func (s *site) expectSwitchToStopForPodSecurity(ctx context.Context) {
+	GinkgoHelper()
+	const inNamespace = " --namespace " + harness.OperatorNamespace
+	Expect(s.run(ctx, "kubectl label namespace/"+harness.OperatorNamespace+" pod-security.kubernetes.io/enforce-")).To(Succeed())
+	Eventually(ctx, s.run).WithArguments("kubectl run neighbour --image=registry.example/neighbour:1" + inNamespace).Should(Succeed())
+	Expect(s.run(ctx, section(switchPage, "### From Helm to kustomize")[0])).NotTo(Succeed())
+	Expect(s.run(ctx, "helm status application-operator"+inNamespace)).To(Succeed())
+	Expect(s.run(ctx, "kubectl delete pod/neighbour"+inNamespace)).To(Succeed())
+}
 
 func (s *site) save(file, content string) {
 	GinkgoHelper()

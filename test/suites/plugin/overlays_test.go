@@ -82,7 +82,7 @@ func (r *repository) try(ctx context.Context, o overlay, script string) result {
 
 func (r *repository) run(ctx context.Context, o overlay, script string) result {
 	GinkgoHelper()
-	outcome := r.try(ctx, o, "set -e\n"+script)
+	outcome := r.try(ctx, o, manual.AsPasted(ctx, script))
 	Expect(outcome.code).To(BeZero(), "%s\n%s%s", script, outcome.stdout, outcome.stderr)
 	return outcome
 }
@@ -169,15 +169,21 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("south"))
 	Expect(r.run(ctx, o, allZones).stdout).To(Equal("south"), "the last command should prune the old ConfigMaps")
 
-	By("previewing and pruning an Application that has left the files")
+	By("releasing beside another team's Application and ConfigMap that have the selector's label")
 	const applications = "kubectl get appl --namespace shop-prod --output=jsonpath={.items[*].metadata.name}"
 	r.write("removed.yaml", "apiVersion: application.mycompany.io/v1alpha1\nkind: Application\n"+
 		"metadata: {name: old, labels: {stage: "+o.name+"}}\nspec: {image: a}")
-	r.run(ctx, o, "kubectl apply --namespace shop-prod --filename=removed.yaml")
+	r.write("settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: old, labels: {stage: "+o.name+"}}")
+	r.run(ctx, o, "kubectl apply --namespace shop-prod --filename=removed.yaml,settings.yaml")
 	Expect(r.run(ctx, o, preview).stdout).To(ContainSubstring("/old pruned"))
+	stopped := r.try(ctx, o, release)
+	Expect(stopped.code).To(Equal(1))
+	Expect(lastLine(stopped.stdout)).To(Equal("application.application.mycompany.io/old pruned (server dry run)"))
 	Expect(r.run(ctx, o, applications).stdout).To(Equal("old " + o.deployments))
-	r.run(ctx, o, release)
-	Eventually(func() string { return r.run(ctx, o, applications).stdout }).Should(Equal(o.deployments))
+
+	By("deleting that Application on purpose")
+	r.run(ctx, o, "kubectl delete appl/old --namespace shop-prod")
+	Expect(r.run(ctx, o, release).stdout).To(ContainSubstring("configmap/old pruned"))
 
 	By("releasing new settings while a hotfix of envFrom is yielded")
 	const hotfix = `[{"op": "add", "path": "/spec/template/spec/containers/0/envFrom/-", "value": {"secretRef": {"name": "fix"}}}]`
