@@ -191,6 +191,9 @@ func advice(
 	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }) {
 		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)
 	}
+	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return isOnRules(sources, result, c) }) {
+		parts = append(parts, keepRules)
+	}
 	take := "To apply the spec's value, " + takeField
 	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) && !c.IsFirm() }) {
 		take = "If its manager has stopped writing a field, " + takeField + " to apply the spec's value; if not, set spec.conflictPolicy to Yield"

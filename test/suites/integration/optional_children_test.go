@@ -158,16 +158,21 @@ var _ = Describe("spec.route", func() {
 		Expect(rule.BackendRefs).
 			To(HaveExactElements(And(HaveField("Name", BeEquivalentTo("front")), HaveField("Port", HaveValue(BeEquivalentTo(80))))))
 
+		rollOut(ctx)
+		Eventually(ctx, eventReasons).Should(ContainElement("Normal RolledOut"))
 		setRouteStatus(ctx, "False", "NotAllowedByListeners")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRouteRejected,
 			ContainSubstring("NotAllowedByListeners")))
 		setRouteStatus(ctx, "True", "Accepted")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable))
+		Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonRouteRejected).Should(ConsistOf(ContainSubstring("NotAllowedByListeners")))
+		Expect(eventReasons(ctx)).To(And(ContainElement("Warning RouteRejected"), Not(ContainElement("Warning RoutePending"))))
 
 		By("removing the CRD, then removing the route from the spec")
 		kubectl(ctx, "delete", routeCRD)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing))
 		given(ctx, "{image: registry.example/web:1}")
+		Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonFieldsRemoved).Should(ConsistOf(HavePrefix("The operator deleted Service front,")))
 	})
 
 	It("gets spec.labels like every other child, while the pods do not, and orphaned children keep them", func(ctx SpecContext) {

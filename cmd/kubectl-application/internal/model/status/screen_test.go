@@ -29,7 +29,7 @@ func reportAfter(changes ...func(*state.State)) *Report {
 
 func TestScreenOmitsTheEventsOfPastStates(t *testing.T) {
 	isShown := map[string]bool{
-		"PodsFailing": false, "SelectorMismatch": false, "PortWithoutTarget": false,
+		"PodsFailing": false, "SelectorMismatch": false, "PortWithoutTarget": false, "RouteRejected": false,
 		"RolledBack": true, "Restored": true, "FieldsRemoved": true, "DefinitionOutdated": true, "SyncLoadBalancerFailed": true,
 	}
 	// The manual lists the reasons of Ready and Synced.
