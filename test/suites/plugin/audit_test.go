@@ -44,7 +44,7 @@ var _ = suite.AfterEachAttempt(func() {
 				continue
 			}
 			fallthrough
-		case "deployments", "services", "horizontalpodautoscalers", "poddisruptionbudgets", "configmaps", "widgets":
+		case "deployments", "services", "horizontalpodautoscalers", "poddisruptionbudgets", "httproutes", "configmaps", "widgets":
 			Expect(e.Verb).To(Equal("patch"), e.String())
 			Expect(e.FieldManager()).To(Equal("kubectl-application"), e.String())
 			var operations []struct{ Op, Path string }

@@ -37,10 +37,8 @@ var _ = Describe("The diff command predicts that the operator delays", func() {
 		Expect(state()).To(Equal(before))
 	}
 
-	// The CRD and the operator's permission for it are not cleaned up, because the operator never stops watching a kind.
 	It("a port change if the route and its Service cannot both be updated", func(ctx SpecContext) {
-		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
-		mustKubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../../deploy/components/routes/rule.yaml")
+		enableRoutes(ctx)
 		givenSynced(ctx, "{"+routed+"}")
 
 		By("blocking the route")

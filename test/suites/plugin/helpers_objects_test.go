@@ -239,3 +239,11 @@ const partialPorts = `{image: "registry.example/web:ours", port: 8080, expose: C
  service: {spec: {ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}]}}}`
 
 const containerApp = `.spec.template.spec.containers[name="app"]`
+
+// enableRoutes installs the CRD of HTTPRoute and the operator's permission for it. Both stay after the spec, because the operator
+// never stops watching a kind.
+func enableRoutes(ctx context.Context) {
+	GinkgoHelper()
+	Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+	mustKubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../../deploy/components/routes/rule.yaml")
+}

@@ -13,6 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/manual"
 )
 
 // paste runs a command line in a shell, as if a user had pasted it, and replies "y" to a prompt.
@@ -31,6 +32,20 @@ func pasteWithInput(ctx context.Context, line, input string) result {
 	command := exec.CommandContext(ctx, "sh", "-c", "PATH="+filepath.Dir(kubectl)+":$PATH\n"+line)
 	command.Env = kubectlCommand.Env
 	return run(command, input)
+}
+
+// tryHere runs a script in the spec's namespace as a terminal does, and confirms each question.
+func tryHere(ctx context.Context, script string) result {
+	GinkgoHelper()
+	return paste(ctx, `kubectl() { echo y | command kubectl "$@" --namespace=`+namespace+"; }\n"+manual.AsPasted(ctx, script))
+}
+
+// runHere is like tryHere, expects each command to succeed, and returns the output.
+func runHere(ctx context.Context, script string) string {
+	GinkgoHelper()
+	r := tryHere(ctx, script)
+	Expect(r.code).To(BeZero(), "%s\n%s%s", script, r.stdout, r.stderr)
+	return r.stdout
 }
 
 // conflict is an item of "conflicts --output=json". It is declared here, from the documentation, so that a change of

@@ -23,22 +23,24 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 )
 
-// predictChildren adds the conflicts that the operator would meet after the apply of an Application, and does nothing
-// for other kinds. The forecast is nil if the Application does not exist yet.
-func (o *options) predictChildren(ctx context.Context, c *kube.Client, p *conflicts.Prediction, object manifest.Object, f *toolapply.Forecast) error {
+// predictChildren adds the conflicts that the operator would meet after the apply of an Application, and returns the outcomes
+// of its children. It does nothing for other kinds. The forecast is nil if the Application does not exist yet.
+func (o *options) predictChildren(
+	ctx context.Context, c *kube.Client, p *conflicts.Prediction, object manifest.Object, f *toolapply.Forecast,
+) ([]*operatorapply.Outcome, error) {
 	if object.GroupVersionKind() != v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind) {
-		return nil
+		return nil, nil
 	}
 	c = c.InNamespaceOf(object.Unstructured)
 	application := object.DeepCopy()
 	application.SetNamespace(c.Namespace)
 	if f == nil && !mayHaveChildren(ctx, c, application) {
-		return nil
+		return nil, nil
 	}
 	outcomes, err := o.dryRunChildren(ctx, c, application, f == nil || !f.Method.ClientSide)
 	if apierrors.IsForbidden(err) && strings.Contains(err.Error(), "cannot patch") {
 		if f == nil {
-			return nil // the new Application is listed as not compared
+			return nil, nil // the new Application is listed as not compared
 		}
 		outcomes, err = estimateChildren(ctx, c, f.Live, application)
 		f.Estimates = append(f.Estimates, "a dry run of an Application's children needs the permission to patch them")
@@ -52,7 +54,7 @@ func (o *options) predictChildren(ctx context.Context, c *kube.Client, p *confli
 			err = errors.Join(err, fmt.Errorf("%s %s", outcome.Child.Reference(), outcome.Child.SkipReason()))
 		}
 	}
-	return err
+	return outcomes, err
 }
 
 func (o *options) dryRunChildren(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, serverSide bool) ([]*operatorapply.Outcome, error) {
@@ -77,6 +79,9 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 		child, err := readChild(ctx, id)
 		if err != nil {
 			return nil, err
+		}
+		if child.HasLeftSpec() {
+			outcomes = append(outcomes, &operatorapply.Outcome{Child: child, Effect: operatorapply.Deleted})
 		}
 		if !child.IsManaged() {
 			if child.Intent != nil && child.SkipReason() != "" {

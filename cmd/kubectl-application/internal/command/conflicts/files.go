@@ -78,8 +78,12 @@ func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifes
 	for n, result := range results {
 		f, err := result.Forecast, result.Err
 		if f != nil || isNew(err) {
-			if childErr := o.predictChildren(ctx, c, prediction, objects[n], f); childErr != nil {
+			outcomes, childErr := o.predictChildren(ctx, c, prediction, objects[n], f)
+			if childErr != nil {
 				err = fmt.Errorf("checking its children: %w", childErr)
+			}
+			for _, warning := range manifest.DeletionWarnings(objects, c.Namespace, outcomes) {
+				o.Factory.ErrScreen().Warnf("%s", warning)
 			}
 		}
 		if f != nil {

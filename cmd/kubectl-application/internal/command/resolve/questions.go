@@ -119,8 +119,12 @@ func (d *decisions) prompt(ctx context.Context, group []conflicts.Conflict, posi
 	for _, remark := range conflicts.Remarks(group) {
 		screen.Text(remark + ".")
 	}
+	question := "Keep, take or skip? [k/t/s] "
+	if group[0].IsOnRules {
+		question = "Take or skip? [t/s] " // a script can still answer k, which leaves the conflict
+	}
 	for {
-		fmt.Fprint(screen.Out, "Keep, take or skip? [k/t/s] ")
+		fmt.Fprint(screen.Out, question)
 		line, err := d.factory.ReadLine(ctx)
 		if slices.Contains([]string{"k", "t", "s", "K", "T", "S"}, line) {
 			return line, nil

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -57,6 +58,8 @@ type Conflict struct {
 	against fieldpath.Path
 	// IsOfOtherVersion is set if only the owner's API version has the field, so that neither value is known.
 	IsOfOtherVersion bool `json:"-"`
+	// IsOnRules is set for the rules of a route, which the spec cannot copy.
+	IsOnRules bool `json:"-"`
 	// isFirm is set if not even conflictPolicy Yield skips the field.
 	isFirm bool
 	// isRepeated is set if the live list has the item twice, which the spec cannot express.
@@ -138,6 +141,7 @@ func describe(child *children.Child, managed managedfields.Entries, field owners
 		isRepeated:  first.IsRepeated(),
 	}
 	conflict.IsOfOtherVersion = child.IsOfOtherVersion(conflict.Path)
+	conflict.IsOnRules = spec.IsRules(child, conflict.Path)
 	conflict.Live, conflict.Desired = child.LiveAt(conflict.Path), child.DesiredAt(conflict.Path)
 	if conflict.Excludes != "" {
 		conflict.Desired = child.DesiredAt(conflict.against)
