@@ -17,11 +17,13 @@ import (
 )
 
 // An immutable field can be changed only by recreating the child.
-func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
+func TestImmutableFieldMessageOffersTheUndoBeforeTheDeletion(t *testing.T) {
 	for _, c := range []struct{ kind, field, serverMessage, want string }{
-		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set", "To apply this change, delete Service web, which releases its address: the operator then recreates it"},
+		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set",
+			"To keep the Service, undo this change in the manifest. To apply this change, delete Service web, which releases its address: the operator then recreates it"},
 		{"Service", "spec.clusterIPs[0]", "Required value", ""},
-		{"Deployment", "spec.selector", "Invalid value: {}: field is immutable", "To apply this change, delete Deployment web, which stops its pods: the operator then recreates it"},
+		{"Deployment", "spec.selector", "Invalid value: {}: field is immutable",
+			"To keep the Deployment, undo this change in the manifest. To apply this change, delete Deployment web, which stops its pods: the operator then recreates it"},
 		{"Deployment", "spec.strategy", "Required value", ""},
 	} {
 		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422,

@@ -105,6 +105,11 @@ var _ = Describe("Once an Application is synced, the operator", suite.Core, func
 		given(ctx, "{image: registry.example/web:1, env: [{name: C}, {name: A}, {name: B}]}")
 		Expect(names()).To(Equal([]string{"C", "A", "B"}))
 
+		By("inserting a variable by hand")
+		kubectl(ctx, "patch", "deployment/web", "--type=json", "--patch=[{op: add, path: /spec/template/spec/containers/0/env/1, value: {name: THEIRS}}]")
+		waitForQuiet()
+		Expect(eventNotes(ctx, v1alpha1.ReasonRestored)).To(BeEmpty())
+
 		By("changing the order by hand and inserting another variable")
 		child := mustGet(ctx, deployment)
 		container := &child.Spec.Template.Spec.Containers[0]
@@ -113,6 +118,8 @@ var _ = Describe("Once an Application is synced, the operator", suite.Core, func
 		Eventually(func() []string {
 			return slices.DeleteFunc(names(), func(name string) bool { return name == "THEIRS" })
 		}).Should(Equal([]string{"C", "A", "B"}))
+		Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonRestored).Should(ConsistOf(
+			HaveSuffix(`Restored: the order of .spec.template.spec.containers[name="app"].env`)))
 		waitForQuiet()
 		mark := auditMark()
 		touch(ctx, "it")

@@ -1,0 +1,62 @@
+package status
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// adviceOnRemoval says how to keep a missing part out of the pods. The advice has a condition, because the objects do not show
+// whether a hotfix has removed the part, or whether it belongs to a release that is blocked or undone.
+func adviceOnRemoval(missing []string, manifest *manifestName) string {
+	if len(missing) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("If a field was removed on purpose, first delete it from %s, and deploy that", manifest.mention())
+}
+
+// missingMessage names the missing parts. It follows the remedies, so that a long list pushes none of them out of an Event.
+func missingMessage(missing []string) string {
+	if len(missing) == 0 {
+		return ""
+	}
+	return "Ending the conflict adds these fields to the Deployment: " + listSome(missing)
+}
+
+// missingPodParts returns the parts of the spec's pods, such as a probe or a variable, that a Deployment with a hotfix lacks.
+func missingPodParts(result *outcome.Result) []string {
+	if !slices.ContainsFunc(result.Conflicts, isHotfix) {
+		return nil
+	}
+	fields := pendingPodFields(result)
+	if len(fields) == 0 {
+		return nil
+	}
+	live, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(result.Live) // does not fail for an object that could be compared
+	parts := fieldpath.NewSet()
+	for _, field := range fields {
+		if ownership.ValueAt(live, field) == nil {
+			parts.Insert(missingPart(live, field))
+		}
+	}
+	return leavesOf(parts)
+}
+
+// missingPart returns the largest part around a field that an object lacks. It names an item, a label or an annotation singly.
+func missingPart(live map[string]any, field fieldpath.Path) fieldpath.Path {
+	if managedfields.IsWithin(field, inSpec("template", "metadata")) {
+		return field
+	}
+	for n := 1; n < len(field); n++ {
+		if field[n].Key == nil && ownership.ValueAt(live, field[:n]) == nil {
+			return field[:n]
+		}
+	}
+	return field
+}
