@@ -272,6 +272,11 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 			{0, []edit{ready(-50)}, Pending, ""}, {5, []edit{unready(-45)}, Pending, ""}, {30, []edit{unready(-45)}, Pending, ""},
 			{35, []edit{ready(-40)}, Pending, "ready for"}, {90, []edit{ready(-40)}, Succeeded, ""},
 		}},
+		"a slow node clock, and a pod that was pending at the first read": {reads: []read{
+			{0, []edit{unavailable}, Pending, ""}, {5, []edit{ready(-3600)}, Pending, "ready for"},
+			{59, []edit{ready(-3600)}, Pending, "ready for"}, {60, []edit{ready(-3600)}, Succeeded, ""},
+		}},
+		"a pod that was ready for an hour at the first read": {reads: []read{{0, []edit{ready(-3600)}, Succeeded, ""}}},
 		"a slow start after a restart": {reads: append(flap()[:2],
 			read{30, []edit{unready(20), restarted(1, 30, 20)}, Pending, ""}, read{120, []edit{unready(20), restarted(1, 30, 20)}, Pending, ""})},
 		"one flapping pod of three": {reads: append(flap(twoHealthyPods),
