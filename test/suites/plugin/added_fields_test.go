@@ -38,6 +38,8 @@ var _ = Describe("A field that a hotfix has added", func() {
 			Expect(text).To(MatchRegexp(`Put them into \w+ manifest.*, or remove them`), name)
 			Expect(text).NotTo(MatchRegexp("secret-value|restartedAt|STAKATER|mesh"), name)
 		}
+		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(
+			MatchRegexp(`(?s)keep web --all.*take web --all.*<b>To remove the added fields[^\n]*--remove`), "the page should offer the removal last")
 	})
 
 	It("is named once under Yield, beside the command that removes it", func(ctx SpecContext) {
@@ -79,6 +81,24 @@ var _ = Describe("A field that a hotfix has added", func() {
 			pasteRemoval(ctx, plugin(ctx, "take", "web", "--all", "--yes").stderr)
 		}),
 	)
+
+	It("gets both ways out if it is a variable that an argument uses, and its removal is never the next command", func(ctx SpecContext) {
+		const using = ", envFrom: [{configMapRef: {name: settings}}], args: [$(SKIP)]"
+		offerBothWays := And(ContainSubstring(addedVariable), ContainSubstring("Copy them into"),
+			ContainSubstring("only if envFrom or the image sets"), Not(MatchRegexp("manifest (or Helm values )?need")))
+		givenHotfix(ctx, before+using)
+		for name, text := range textsBeforeDecision(ctx) {
+			Expect(text).To(offerBothWays, name)
+		}
+
+		givenSynced(ctx, "{image: a:1, "+onlyChanged+using+"}")
+		Expect(statusText(ctx)).To(offerBothWays)
+		Expect(html.UnescapeString(succeeds(ctx, "owners", "web", "--output=html"))).To(offerBothWays)
+		Expect(plugin(ctx, "status", "web", "--output=json").stdout).NotTo(ContainSubstring("--remove"))
+		pasteRemoval(ctx, statusText(ctx))
+		expectNextRelease(ctx, before+using)
+		Expect(assignments(theContainer(ctx))).To(Equal([]string{"LOG=info"}))
+	})
 
 	Context("and that a changed mount refers to", func() {
 		const addedVolume = `.spec.template.spec.volumes[name="rescue"]`

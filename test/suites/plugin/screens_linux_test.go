@@ -114,6 +114,16 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		expectScreen(ctx, "conflicts-added", "conflicts "+name)
 	})
 
+	It("for a hotfix that changes, adds and removes fields of both children", func(ctx SpecContext) {
+		const name = "payment-gateway"
+		releaseImage(ctx, "2.14.0", "args: [--queue=$(QUEUE)], livenessProbe: {httpGet: {port: app}}", name)
+		mustKubectl(ctx, "patch", "service/"+name, "--type=json",
+			"--patch=[{op: replace, path: /spec/ports/0/port, value: 80}, {op: replace, path: /spec/type, value: LoadBalancer}]")
+		changeAndAwaitConflicts(ctx, name, 3, "patch",
+			"--patch="+containerPatch("image: '"+longRepository+":2.14.1', livenessProbe: null, env: [{name: QUEUE, value: standby}]"))
+		expectScreen(ctx, "conflicts-combined", "conflicts "+name)
+	})
+
 	It("for the prediction of an apply", func(ctx SpecContext) {
 		const file = "testdata/screens/invoices.yaml"
 		mustKubectl(ctx, "apply", "--server-side", "--field-manager=pipeline", "--filename="+file)

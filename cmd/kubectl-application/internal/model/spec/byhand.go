@@ -1,8 +1,14 @@
 package spec
 
 import (
+	"errors"
+	"fmt"
+	"strings"
+
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -18,4 +24,29 @@ func IsRules(child *children.Child, path fieldpath.Path) bool {
 	}
 	source, exists := child.Source(path)
 	return exists && !source.Copied
+}
+
+// adviceByHand says how the user can keep a live value that Keep cannot copy. It returns "" if no way is known.
+func (k *Kept) adviceByHand(child *children.Child, field ownership.FieldConflict, options KeepOptions) string {
+	if IsRules(child, field.Conflicts[0].Path) {
+		return KeepRules
+	}
+	if k.checks > maxChecks || options.Unset {
+		return ""
+	}
+	edits := k.newConflict(k.Edited, child, field).copyLiveValue()
+	if len(edits) == 0 {
+		return ""
+	}
+	_, err := child.After(edits[0].Edited)
+	invalid, isInvalid := errors.AsType[*partial.InvalidError](err)
+	if !isInvalid {
+		return ""
+	}
+	var paths []string
+	for _, problem := range invalid.Problems {
+		paths = append(paths, problem.Path)
+	}
+	return fmt.Sprintf("The live value of %s does not fit the Application's %s. To keep the live value, put it into your manifest, "+
+		"and in the same edit remove or correct each field that does not fit", field.Field, strings.Join(paths, " and "))
 }
