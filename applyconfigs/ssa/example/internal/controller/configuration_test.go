@@ -3,8 +3,10 @@ package controller
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"testing"
 
+	storev1 "example.com/store-operator/api/v1"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -12,8 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	storev1 "example.com/store-operator/api/v1"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 )
 
 // testConfigurations checks that the pod template always names a ConfigMap that exists, and that has the released contents.
@@ -53,13 +54,7 @@ func testConfigurations(t *testing.T, setUp func(*testing.T, string) *fixture) {
 	t.Run("keeps the old ConfigMap while kubectl rollout undo can return to it", func(t *testing.T) {
 		f, r := running(t, "reverted")
 		before := get(f, &appsv1.StatefulSet{})
-		template, err := json.Marshal(before.Spec.Template)
-		f.Expect(err).NotTo(HaveOccurred())
-		revision := &appsv1.ControllerRevision{ // as the StatefulSet controller records it
-			ObjectMeta: metav1.ObjectMeta{Name: "reverted-1", Namespace: before.Namespace, Labels: before.Spec.Template.Labels},
-			Data:       runtime.RawExtension{Raw: template},
-		}
-		f.Expect(f.client.Create(t.Context(), revision)).To(Succeed())
+		revision := recordRevision(f)
 		f.release(r, inZone("CET"))
 		finishRollout(f)
 		f.Expect(f.reconcile(r)).To(Succeed())
@@ -77,6 +72,25 @@ func testConfigurations(t *testing.T, setUp func(*testing.T, string) *fixture) {
 		f.Expect(configOfPods(f).Data["TZ"]).To(Equal("EST"))
 		f.Expect(f.configs()).To(HaveLen(1))
 	})
+}
+
+// recordRevision stores the current pod template as the StatefulSet controller does, which envtest does not run.
+func recordRevision(f *fixture) *appsv1.ControllerRevision {
+	f.t.Helper()
+	sts := get(f, &appsv1.StatefulSet{})
+	template, err := json.Marshal(struct {
+		corev1.PodTemplateSpec
+		Directive string `json:"$patch"`
+	}{sts.Spec.Template, "replace"})
+	f.Expect(err).NotTo(HaveOccurred())
+	revision := &appsv1.ControllerRevision{
+		ObjectMeta: metav1.ObjectMeta{GenerateName: sts.Name, Namespace: sts.Namespace, Labels: sts.Spec.Template.Labels},
+		Data:       runtime.RawExtension{Raw: fmt.Appendf(nil, `{"spec": {"template": %s}}`, template)},
+		Revision:   sts.Generation,
+	}
+	f.Expect(controllerutil.SetControllerReference(sts, revision, f.client.Scheme())).To(Succeed())
+	f.Expect(f.client.Create(f.t.Context(), revision)).To(Succeed())
+	return revision
 }
 
 // configOfPods reads the ConfigMap that the pod template names.

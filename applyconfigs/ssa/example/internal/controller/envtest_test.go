@@ -34,7 +34,7 @@ func TestWithAPIServer(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs the binaries in KUBEBUILDER_ASSETS")
 	}
-	admin, operator := startAPIServer(t)
+	admin, operator, shell := startAPIServer(t)
 	setUp := func(t *testing.T, name string) *fixture {
 		store := newStore(name)
 		f := newFixture(t, admin, store)
@@ -82,6 +82,8 @@ func TestWithAPIServer(t *testing.T) {
 
 	t.Run("with a hotfix", func(t *testing.T) { testHotfixes(t, setUp, operator) })
 	t.Run("with a new configuration", func(t *testing.T) { testConfigurations(t, setUp) })
+	t.Run("with a replaced child", func(t *testing.T) { testReplacedChildren(t, setUp, operator, shell) })
+	t.Run("with a conflict that stays", func(t *testing.T) { testLastingConflicts(t, setUp, shell) })
 
 	t.Run("keeps the passwords and reports no failure while the cache lags", func(t *testing.T) {
 		testLaggingCache(t, admin, operator)
@@ -190,8 +192,9 @@ func editStatus(f *fixture, change func(*appsv1.StatefulSet)) {
 	f.Expect(f.client.Status().Patch(f.t.Context(), sts, patch, client.FieldOwner("kube-controller-manager"))).To(Succeed())
 }
 
-// startAPIServer returns an administrator's client, and the configuration of a user who has only the generated role.
-func startAPIServer(t *testing.T) (admin client.WithWatch, operator *rest.Config) {
+// startAPIServer returns an administrator's client, the configuration of a user who has only the generated role, and
+// the administrator's terminal.
+func startAPIServer(t *testing.T) (admin client.WithWatch, operator *rest.Config, shell terminal) {
 	g := NewWithT(t)
 	env := &envtest.Environment{
 		CRDInstallOptions:        envtest.CRDInstallOptions{Paths: []string{"../../config/crd"}, MaxTime: timeout},
@@ -220,7 +223,7 @@ func startAPIServer(t *testing.T) (admin client.WithWatch, operator *rest.Config
 	})).To(Succeed())
 	user, err := env.AddUser(envtest.User{Name: "operator"}, adminConfig)
 	g.Expect(err).NotTo(HaveOccurred())
-	return admin, user.Config()
+	return admin, user.Config(), newTerminal(t, env)
 }
 
 func newManager(f *fixture, restConfig *rest.Config, logger logr.Logger) ctrl.Manager {

@@ -16,13 +16,6 @@ import (
 
 // testHotfixes checks that a change by hand stays until it has ended, and then blocks no release.
 func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operator *rest.Config) {
-	running := func(t *testing.T, name string) (*fixture, *Reconciler) {
-		f := setUp(t, name)
-		r := NewReconciler(f.client)
-		f.release(r, withImage("store:1"))
-		return f, r
-	}
-
 	for name, end := range map[string]func(*fixture, *Reconciler){
 		"undone": func(f *fixture, _ *Reconciler) { setImage(f, "store:1") },
 		"copied": func(f *fixture, r *Reconciler) { f.release(r, withImage("store:fix")) },
@@ -33,7 +26,7 @@ func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operato
 		},
 	} {
 		t.Run("keeps an image, and releases again once it is "+name, func(t *testing.T) {
-			f, r := running(t, name)
+			f, r := firstRelease(setUp(t, name))
 			setImage(f, "store:fix")
 			f.Expect(f.reconcile(r)).To(Succeed())
 			f.Expect(f.container().Image).To(Equal("store:fix"))
@@ -48,7 +41,7 @@ func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operato
 
 	for name, count := range map[string]int32{"up": 5, "to-zero": 0} {
 		t.Run("keeps a scale "+name+", and releases again once it is undone", func(t *testing.T) {
-			f, r := running(t, "scaled-"+name)
+			f, r := firstRelease(setUp(t, "scaled-"+name))
 			scale(f, count)
 			f.Expect(f.reconcile(r)).To(Succeed())
 			f.Expect(*get(f, &appsv1.StatefulSet{}).Spec.Replicas).To(Equal(count))
@@ -61,7 +54,7 @@ func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operato
 	}
 
 	t.Run("releases beside a rotated password and an edited Service, and keeps both", func(t *testing.T) {
-		f, r := running(t, "rotated")
+		f, r := firstRelease(setUp(t, "rotated"))
 		edit(f, &corev1.Secret{}, func(secret *corev1.Secret) { secret.Data[passwordKey] = []byte("rotated") })
 		edit(f, &corev1.Service{}, func(service *corev1.Service) { service.Spec.Selector["role"] = "primary" })
 		f.Expect(f.reconcile(r)).To(Succeed())
@@ -72,7 +65,7 @@ func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operato
 	})
 
 	t.Run("keeps a return to the image of an outdated Store in the cache", func(t *testing.T) {
-		f, r := running(t, "outdated")
+		f, r := firstRelease(setUp(t, "outdated"))
 		f.Expect(r.SetupWithManager(newManager(f, operator, logr.Discard()))).To(Succeed())
 		cached := get(f, &storev1.Store{})
 		f.release(r, withImage("store:bad"))
@@ -82,6 +75,14 @@ func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operato
 		f.Expect(f.reconcile(r)).To(Succeed())
 		f.Expect(f.container().Image).To(Equal("store:1"))
 	})
+}
+
+// firstRelease releases the image store:1.
+func firstRelease(f *fixture) (*fixture, *Reconciler) {
+	f.t.Helper()
+	r := NewReconciler(f.client)
+	f.release(r, withImage("store:1"))
+	return f, r
 }
 
 func withImage(image string) func(*storev1.StoreSpec) {
