@@ -157,7 +157,8 @@ var _ = It("A release that replaces children by manifests without detaching them
 		Expect(preview("--filename="+writeFile(manifest(specWithChildren(detachables...))), replacements)).NotTo(ContainSubstring(warning))
 	}
 	Expect(plugin(ctx, "diff", replacements, unrelated).code).To(Equal(2), "without any Application")
-	Expect(plugin(ctx, "diff", application, "--filename="+writeFile("")).code).To(Equal(2), "with the empty output of a failed command")
+	misspelt := "--filename=" + writeFile(strings.Replace(manifest("{image: a}"), "application.", "applications.", 1))
+	Expect(plugin(ctx, "diff", application, misspelt).code).To(Equal(2), "with a misspelt group in the second file")
 
 	By("releasing")
 	mustKubectl(ctx, "apply", replacements, application)
