@@ -76,6 +76,9 @@ var _ = Describe("An installation", Ordered, Label(onSite), func() {
 
 		By("removing the shard, and switching back")
 		Expect(s.run(ctx, "kubectl create configmap neighbour --namespace "+shardKey.Namespace)).To(Succeed())
+		s.save("operators/blue/kustomization.yaml", strings.Replace(overlays[1], "nameSuffix: -blue", "", 1))
+		Expect(s.run(ctx, section(uninstallPage, "## A shard")[0])).NotTo(Succeed(), "without a suffix, the roles are the main operator's")
+		s.save("operators/blue/kustomization.yaml", overlays[1])
 		follow(uninstallPage, "## A shard")
 		Expect(s.run(ctx, "kubectl get configmap/neighbour --namespace "+shardKey.Namespace)).To(Succeed())
 		Expect(s.Kubectl(ctx, "get", "--kustomize="+s.root, "--ignore-not-found", "--output=name")).To(Equal("namespace/" + shardKey.Namespace + "\n"))
