@@ -16,7 +16,7 @@ var _ = Describe("On objects of any kind,", func() {
 		transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
 		next := configMapManifest("{a: new, c: old}")
 		Expect(succeeds(ctx, append(transfer, "--dry-run=client")...)).To(And(
-			ContainSubstring("  .data.a\n  .data.b\n  .data.c\n"), ContainSubstring("deletes each of these fields that it omits")))
+			ContainSubstring("  .data.a\n  .data.b\n  .data.c\n"), ContainSubstring("deletes each transferred field of configmap/web that it omits")))
 		Expect(succeeds(ctx, append(transfer, "--dry-run=server", "--filename="+writeFile(next))...)).To(
 			MatchRegexp(`the manifest omits these.*\n  \.data\.b\n[^ ]`))
 		Expect(pluginWithInput(ctx, "n\n", transfer...).code).NotTo(BeZero())

@@ -72,7 +72,7 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 	own := slices.Concat(p.Method.Deployed(p.Live), p.owners.Filter(func(e managedfields.Entry) bool { return e.Name == Handover })).AllFields()
 	others := fieldpath.NewSet()
 	for path := range whole.Fields().All() {
-		if !managedfields.Holds(own, path) || isDefault(p.Live, path) {
+		if !managedfields.Holds(own, path) || IsDefault(p.Live, path) {
 			others.Insert(path.Copy())
 		}
 	}

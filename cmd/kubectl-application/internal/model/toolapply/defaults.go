@@ -14,9 +14,9 @@ var workloadDefaults = map[string]any{
 	"podManagementPolicy": "OrderedReady", "whenDeleted": "Retain", "whenScaled": "Retain", "type": "RollingUpdate",
 }
 
-// isDefault reports whether a field of a live object is an empty map or has the API server's default. A manager that
+// IsDefault reports whether a field of a live object is an empty map or has the API server's default. A manager that
 // creates or updates an object owns such fields, although its manifest does not have them.
-func isDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
+func IsDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 	current, name := ownership.ValueAt(live.Object, path), nameOf(path)
 	if content, isMap := current.(map[string]any); isMap {
 		return len(content) == 0
@@ -34,5 +34,5 @@ func isDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 // isRestored reports whether the API server sets a field again after an apply has removed it.
 func isRestored(live *unstructured.Unstructured, path fieldpath.Path) bool {
 	isRollingUpdate := isBuiltIn(live) && nameOf(path) == "rollingUpdate"
-	return isRollingUpdate || isDefault(live, path)
+	return isRollingUpdate || IsDefault(live, path)
 }

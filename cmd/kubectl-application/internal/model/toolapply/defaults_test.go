@@ -17,7 +17,7 @@ func TestPullPolicyCountsAsDefaultOnlyIfTheAPIServerWouldChooseIt(t *testing.T) 
 			pod := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Pod", "spec": map[string]any{
 				"containers": []any{map[string]any{"name": "app", "image": image, "imagePullPolicy": policy}},
 			}}}
-			if got := isDefault(pod, path); got != (policy == want) {
+			if got := IsDefault(pod, path); got != (policy == want) {
 				t.Errorf("%s with %s: default is %t", image, policy, got)
 			}
 		}
@@ -43,7 +43,7 @@ func TestDefaultsOfOtherWorkloadsDoNotCountInADeployment(t *testing.T) {
 		if err := unstructured.SetNestedField(live.Object, c.value, "spec", strategy, "rollingUpdate", c.field); err != nil {
 			t.Fatal(err)
 		}
-		if got := isDefault(live, fieldpath.MakePathOrDie("spec", strategy, "rollingUpdate", c.field)); got != c.want {
+		if got := IsDefault(live, fieldpath.MakePathOrDie("spec", strategy, "rollingUpdate", c.field)); got != c.want {
 			t.Errorf("%s with %s %d: default is %t", c.kind, c.field, c.value, got)
 		}
 	}

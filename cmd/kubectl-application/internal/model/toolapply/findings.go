@@ -163,7 +163,7 @@ func (p *prediction) findOverwritten(after *unstructured.Unstructured, changes *
 
 	lost := changes.Modified.Union(changes.Removed.Leaves()).Intersection(foreign)
 	for path := range lost.All() {
-		isRemovedDefault := !changes.Modified.Has(path) && isDefault(p.Live, path)
+		isRemovedDefault := !changes.Modified.Has(path) && IsDefault(p.Live, path)
 		isOmittedCount := path.Equals(ReplicasPath) && ownership.ValueAt(p.normalizedManifest.Object, path) == nil
 		if path.Equals(tools.LastAppliedPath) || isRemovedDefault || isOmittedCount {
 			continue
@@ -204,7 +204,7 @@ func (p *prediction) overwrittenFinding(after *unstructured.Unstructured, lost f
 // findLeftoverCorrections records the parts that have left the manifest, but that the tool's drift correction still owns.
 func (p *prediction) findLeftoverCorrections(after *unstructured.Unstructured) {
 	isChosen := func(_ managedfields.Entry, path fieldpath.Path) bool {
-		return !isDefault(p.Live, path) && !p.Method.Adds(path)
+		return !IsDefault(p.Live, path) && !p.Method.Adds(path)
 	}
 	for _, part := range p.partsOutsideManifest(after, p.owners.Filter(p.Method.IsCorrection), isChosen) {
 		if !part.Equals(ReplicasPath) {
@@ -272,7 +272,7 @@ func (p *prediction) findOthersFields(after *unstructured.Unstructured) {
 		isFromController := scaler.IsHorizontalPodAutoscaler() && owner.Subresource == ""
 		isBookkeeping := isFromController || path.Equals(tools.LastAppliedPath) ||
 			managedfields.IsWithin(path, finalizersPath) || managedfields.IsWithin(path, ownerReferencesPath)
-		return !isBookkeeping && !isDefault(p.Live, path) && !p.isReported(path) && !p.Method.MigratesNow(owner)
+		return !isBookkeeping && !IsDefault(p.Live, path) && !p.isReported(path) && !p.Method.MigratesNow(owner)
 	})
 	for _, part := range parts {
 		finding := p.finding(NotInManifest, part, p.othersWithin(part))
@@ -295,7 +295,7 @@ func (p *prediction) wouldKubectlDelete(part fieldpath.Path, owners managedfield
 	kept := owners.Filter(func(e managedfields.Entry) bool { return !tools.IsClientSide(e) }).AllFields()
 	return slices.ContainsFunc(managedfields.LeavesWithin(takenOver, part), func(path fieldpath.Path) bool {
 		isDefaultCount := isBuiltIn(p.Live) && path.Equals(ReplicasPath) && equal(ownership.ValueAt(p.Live.Object, path), int64(1))
-		if isDefaultCount || isDefault(p.Live, path) {
+		if isDefaultCount || IsDefault(p.Live, path) {
 			return false // the API server restores a default
 		}
 		return !managedfields.Holds(kept, path)
