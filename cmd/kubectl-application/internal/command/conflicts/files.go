@@ -38,7 +38,9 @@ func (o *options) showPrediction(ctx context.Context, c *kube.Client) error {
 	}
 	problems := prediction.Problems()
 	namespaces := slices.ContainsFunc(problems, func(p conflicts.Conflict) bool { return p.Namespace != "" && p.Namespace != c.Namespace })
-	p := &conflictview.Printer{Out: o.Factory.Out, Format: o.Format, Namespaces: namespaces, Terminal: o.Factory.Terminal(), Now: time.Now()}
+	p := &conflictview.Printer{
+		Out: o.Factory.Out, Format: o.Format, Namespaces: namespaces, Terminal: o.Factory.Terminal(), Now: time.Now(), Redact: o.Redact,
+	}
 	if err := p.PrintPrediction(prediction); err != nil {
 		return err
 	}
