@@ -12,7 +12,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 )
 
-// injectOnRequest registers a webhook that adds the sidecar mesh if the pods have the annotation inject.
+// injectOnRequest registers a webhook that adds the sidecar mesh and its volume if the pods have the annotation inject.
 func injectOnRequest(ctx context.Context) {
 	GinkgoHelper()
 	var isActive atomic.Bool
@@ -22,7 +22,10 @@ func injectOnRequest(ctx context.Context) {
 		response := &admissionv1.AdmissionResponse{Allowed: json.Unmarshal(request.Object.Raw, deployment) == nil}
 		if pods := deployment.Spec.Template; pods.Annotations["inject"] != "" && len(pods.Spec.Containers) == 1 {
 			response.PatchType = new(admissionv1.PatchTypeJSONPatch)
-			response.Patch = []byte(`[{"op": "add", "path": "/spec/template/spec/containers/-", "value": {"name": "mesh", "image": "mesh:1"}}]`)
+			response.Patch = []byte(`[
+				{"op": "add", "path": "/spec/template/spec/volumes", "value": [{"name": "certs", "emptyDir": {}}]},
+				{"op": "add", "path": "/spec/template/spec/containers/-", "value":
+					{"name": "mesh", "image": "mesh:1", "volumeMounts": [{"name": "certs", "mountPath": "/certs"}]}}]`)
 		}
 		return response
 	})
@@ -42,10 +45,11 @@ var _ = Describe("An injected sidecar", withControllers, func() {
 	BeforeEach(injectOnRequest)
 
 	DescribeTable("of a bad release stays until the user runs the removal that is printed by",
-		func(ctx SpecContext, command ...string) {
+		func(ctx SpecContext, hotfix string, command ...string) {
 			releaseWorkingRevision(ctx, "{image: a:1}")
 			first := theDeployment(ctx).Spec.Template
 			givenSynced(ctx, "{image: '"+unpullableImage+":2', progressDeadlineSeconds: 5, "+injected+"}")
+			runHere(ctx, hotfix)
 			r := plugin(ctx, command...)
 			_, offer, _ := strings.Cut(r.stdout, condition)
 			Eventually(ctx, theContainer).Should(HaveField("Image", "a:1"))
@@ -55,8 +59,8 @@ var _ = Describe("An injected sidecar", withControllers, func() {
 			Eventually(ctx, theDeployment).Should(HaveField("Spec.Template", BeComparableTo(first)))
 			expectNextRelease(ctx, "")
 		},
-		Entry("rollback", "rollback", "web", "--yes"),
-		Entry("wait", "wait", "web", "--rollback-on-failure", "--stable-for=0"),
+		Entry("rollback, after a hotfix in the sidecar", "kubectl set env deployment/web --containers=mesh DEBUG=1", "rollback", "web", "--yes"),
+		Entry("wait", "", "wait", "web", "--rollback-on-failure", "--stable-for=0"),
 	)
 
 	It("that the earlier revision had is in no removal of rollback, nor in that of a hotfix's variable", func(ctx SpecContext) {
