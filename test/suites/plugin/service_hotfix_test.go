@@ -109,6 +109,7 @@ var _ = Describe("After a hotfix that concerns a Service,", func() {
 		mustKubectl(ctx, "patch", "service/web", "--patch=spec: {type: ClusterIP}")
 		awaitConflicts(ctx)
 		patched := theService(ctx).Spec
+		Expect(statusText(ctx)).To(nameField)
 		Expect(plugin(ctx, "conflicts", "web").stdout).To(nameField)
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").stdout).To(nameField)
 

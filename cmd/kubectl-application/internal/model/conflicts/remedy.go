@@ -60,11 +60,6 @@ func WithResolutions(target shell.Target, s *state.State) (Report, error) {
 		Cautions:  Cautions(target, s, conflicts),
 		Commands:  r.commands(target, s.App.Name, conflicts),
 	}
-	for _, field := range r.left {
-		if advice := r.byHand[field]; advice != "" && advice != spec.KeepRules { // the Remarks have the latter
-			report.Cautions = append(report.Cautions, Caution{Text: advice + "."})
-		}
-	}
 	synced := state.CurrentCondition(s.App, v1alpha1.ConditionSynced)
 	if synced != nil && synced.Status == metav1.ConditionFalse && NeedsOperatorMessage(s, conflicts) {
 		report.Message = synced.Message
@@ -76,8 +71,6 @@ func WithResolutions(target shell.Target, s *state.State) (Report, error) {
 type remedies struct {
 	// left and leftUnset are the conflicting fields that "keep" and "keep --unset", respectively, cannot resolve.
 	left, leftUnset []spec.Unresolved
-	// byHand says how the user can keep some of the fields in left.
-	byHand map[spec.Unresolved]string
 }
 
 func newRemedies(s *state.State) (*remedies, error) {
@@ -89,7 +82,7 @@ func newRemedies(s *state.State) (*remedies, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &remedies{left: kept.Unresolved, leftUnset: unset.Unresolved, byHand: kept.ByHand}, nil
+	return &remedies{left: kept.Unresolved, leftUnset: unset.Unresolved}, nil
 }
 
 // resolve sets the Resolutions of each conflict.
