@@ -73,6 +73,13 @@ var _ = Describe("After a move from client-side Helm to Argo CD,", func() {
 		}
 	})
 
+	It("the count also survives if the user follows the last line of transfer --yes", func(ctx SpecContext) {
+		file := installChart(ctx, clientSide).render(ctx, "replicas: null")
+		pasteOnlyCommand(ctx, lastLine(succeeds(ctx, "transfer", "deployment/web", "--from=helm", toArgoCD, "--filename="+file, "--yes")))
+		sync(ctx, file)
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+	})
+
 	It("the note on a port that stays says how to delete only that port", func(ctx SpecContext) {
 		const port = `.spec.ports[port=9100,protocol="TCP"]`
 		h := installChart(ctx, clientSide)

@@ -9,6 +9,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
 )
@@ -54,7 +55,7 @@ func (t *Transfer) NextApply(c *kube.Client, manifest *unstructured.Unstructured
 		}
 	}
 	isOmitted := func(path fieldpath.Path) bool {
-		return !managedfields.Holds(intent.Fields(), path) && !t.hasDefault(path)
+		return !managedfields.Holds(intent.Fields(), path) && !t.hasDefault(manifest, path)
 	}
 	next := &NextApply{Transfer: t, Omitted: t.paths(isOmitted), Overwritten: t.paths(changes(false)), Erased: t.paths(changes(true))}
 
@@ -73,7 +74,7 @@ func (t *Transfer) NextApply(c *kube.Client, manifest *unstructured.Unstructured
 // losesCount reports whether the recipient becomes the only owner of a replica count that its manifest lacks.
 func (t *Transfer) losesCount(manifest *unstructured.Unstructured) bool {
 	path := toolapply.ReplicasPath
-	if !t.fields.Has(path) || t.hasDefault(path) || ownership.ValueAt(manifest.Object, path) != nil {
+	if !t.fields.Has(path) || t.hasDefault(manifest, path) || ownership.ValueAt(manifest.Object, path) != nil {
 		return false
 	}
 	return !slices.ContainsFunc(managedfields.Recorded(t.Live).Owners(path), func(e managedfields.Entry) bool {
@@ -83,13 +84,18 @@ func (t *Transfer) losesCount(manifest *unstructured.Unstructured) bool {
 
 // hasDefault reports whether the API server restores a field's live value. It knows only workloads and Services. In other kinds,
 // even an empty map can have a meaning, such as the selector of a disruption budget.
-func (t *Transfer) hasDefault(path fieldpath.Path) bool {
+func (t *Transfer) hasDefault(manifest *unstructured.Unstructured, path fieldpath.Path) bool {
 	kind := t.Live.GroupVersionKind().GroupKind()
 	if kind.Group != "apps" && kind.Group != "batch" && kind.String() != "Service" {
 		return false
 	}
 	if path.Equals(toolapply.ReplicasPath) {
 		return ownership.ValueAt(t.Live.Object, path) == int64(1)
+	}
+	if last := len(path) - 1; path[last].Equals(fieldpath.FieldNameElement("imagePullPolicy")) { // its default follows the next image
+		imagePath := append(path[:last].Copy(), fieldpath.FieldNameElement("image"))
+		image, _ := ownership.ValueAt(manifest.Object, imagePath).(string)
+		return ownership.ValueAt(t.Live.Object, path) == string(record.DefaultPullPolicy(image))
 	}
 	return toolapply.IsDefault(t.Live, path)
 }
