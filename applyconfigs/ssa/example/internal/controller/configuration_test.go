@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"testing"
 
-	storev1 "example.com/store-operator/api/v1"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	storev1 "example.com/store-operator/api/v1"
 )
 
 // testConfigurations checks that the pod template always names a ConfigMap that exists, and that has the released contents.

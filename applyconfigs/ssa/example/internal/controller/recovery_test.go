@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	storev1 "example.com/store-operator/api/v1"
 	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
@@ -12,6 +11,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
+
+	storev1 "example.com/store-operator/api/v1"
 
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
