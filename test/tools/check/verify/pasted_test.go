@@ -10,7 +10,7 @@ var (
 	shellBlock    = regexp.MustCompile("(?s)```sh\n(.*?)```")
 	destructive   = regexp.MustCompile(`kubectl (delete|replace)|helm (uninstall|rollback)|--prune|--force|--replicas=0|"op": "remove"|\brm `)
 	continuedLine = regexp.MustCompile(`(&&|[|\\,\[]|; then)( +#.*)?\n`)
-	wholeOverlay  = regexp.MustCompile(`kubectl delete .*-k (\.|operators/|deploy/(default|crd|manager))`)
+	wholeOverlay  = regexp.MustCompile(`kubectl delete [^&|\n]*-k (\.|operators/|deploy/(default|crd|manager))`)
 )
 
 // A terminal runs each pasted line even if the previous one has failed.
