@@ -7,6 +7,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	rbacv1 "k8s.io/api/rbac/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/manual"
@@ -170,6 +171,32 @@ var _ = It("A release that replaces children by manifests without detaching them
 	}
 	Expect(runHere(ctx, "kubectl get httproutes,services,hpa,pdb --output=name")).To(BeEmpty())
 })
+
+var _ = DescribeTable("A preview warns about a declared Service that has its own name, and about a declared budget, in",
+	func(ctx SpecContext, command ...string) {
+		givenSynced(ctx, "{image: shop:1, port: 8080, expose: ClusterIP, serviceName: front, disruptionBudget: {}}")
+		allow(ctx, "developer",
+			rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"get", "list"}},
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"patch"}})
+		Eventually(func() int { return tryHere(ctx, "kubectl get service/front --as=developer").code }).Should(BeZero())
+		preview := func(spec string) string {
+			file := writeFile("---\n" + manifest(spec) + `
+---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: front}, spec: {ports: [{name: app, port: 8080}]}}`)
+			return plugin(ctx, append(command, "--field-manager=author", "--filename="+file)...).stderr
+		}
+
+		Expect(preview("{image: shop:2, port: 8080}")).To(And(
+			ContainSubstring("would delete service/front, although your files declare it"),
+			ContainSubstring("would delete poddisruptionbudget/web, although your files declare it")))
+		Expect(preview("{image: shop:2, port: 8080, expose: ClusterIP, serviceName: front, disruptionBudget: {}}")).NotTo(ContainSubstring("would delete"))
+	},
+	Entry("diff", "diff"),
+	Entry("conflicts", "conflicts"),
+	Entry("conflicts, if the user may not patch the children", "conflicts", "--as=developer"),
+)
 
 var _ = It("The advice on a route names pathPrefix and detaching only for a hotfix of its rules", func(ctx SpecContext) {
 	routed := func(fields string) string {

@@ -15,7 +15,7 @@ import (
 // A manifest without a namespace belongs to defaultNamespace.
 func DeletionWarnings(objects []Object, defaultNamespace string, outcomes []*operatorapply.Outcome) (warnings []string) {
 	for _, outcome := range outcomes {
-		if !outcome.Child.HasLeftSpec() {
+		if !outcome.HasLeftSpec {
 			continue
 		}
 		if slices.ContainsFunc(objects, func(o Object) bool { return o.declares(outcome.Child.Live, defaultNamespace) }) {

@@ -65,8 +65,8 @@ func (o *options) dryRunChildren(ctx context.Context, c *kube.Client, applicatio
 	return operatorapply.Children(ctx, c, applied.App, applied.Stored, applied.Application)
 }
 
-// estimateChildren finds the conflicts in the children's managedFields, without a dry run. It assumes that the manifest
-// has the whole spec.
+// estimateChildren finds the deleted children, and the conflicts in the children's managedFields, without a dry run. It
+// assumes that the manifest has the whole spec.
 func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstructured.Unstructured) (outcomes []*operatorapply.Outcome, _ error) {
 	next := live.DeepCopy()
 	next.Object["spec"] = manifest.Object["spec"]
@@ -80,11 +80,16 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 		if err != nil {
 			return nil, err
 		}
-		if child.HasLeftSpec() {
-			outcomes = append(outcomes, &operatorapply.Outcome{Child: child, Effect: operatorapply.Deleted})
+		if child.Intent == nil {
+			planned, err := child.Planned()
+			if err != nil {
+				return nil, err
+			}
+			outcomes = append(outcomes, &operatorapply.Outcome{Child: child, HasLeftSpec: planned.Prune})
+			continue
 		}
 		if !child.IsManaged() {
-			if child.Intent != nil && child.SkipReason() != "" {
+			if child.SkipReason() != "" {
 				outcomes = append(outcomes, &operatorapply.Outcome{Child: child, Effect: operatorapply.LeftAlone})
 			}
 			continue
@@ -95,7 +100,13 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 		}
 		outcomes = append(outcomes, &operatorapply.Outcome{Child: child, Conflicts: plan.Conflicts})
 	}
-	return outcomes, nil
+
+	stored, err := kube.AsApplication(live)
+	if err != nil {
+		return nil, err
+	}
+	former, err := operatorapply.FormerChildren(ctx, c, app, stored)
+	return append(outcomes, former...), err
 }
 
 // dropKnownYields drops the conflicts that the current Application already yields, unless the manifest changes the field's

@@ -49,6 +49,8 @@ type Outcome struct {
 	Conflicts []ownership.Conflict
 	// Released lists the fields that the operator would stop applying.
 	Released []ReleasedField
+	// HasLeftSpec is set if the operator deletes the child, even if another child delays the deletion.
+	HasLeftSpec bool
 
 	planned *together.Planned
 }
@@ -122,6 +124,10 @@ func conflictingFields(err error) (fields []string) {
 	return fields
 }
 
+func deletionOf(child *children.Child, planned *together.Planned) *Outcome {
+	return &Outcome{Child: child, Effect: Deleted, Before: child.Live, HasLeftSpec: true, planned: planned}
+}
+
 // predict makes one attempt of Child. If pinned is set, the dry run fails with a conflict if the child has changed
 // since it was read.
 func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
@@ -132,8 +138,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	outcome, plan := &Outcome{Child: child, Before: child.Live, After: child.Live, planned: planned}, planned.Apply
 	switch {
 	case planned.Prune:
-		outcome.Effect, outcome.After = Deleted, nil
-		return outcome, nil
+		return deletionOf(child, planned), nil
 	case child.Intent == nil:
 		return nil, nil
 	case plan == nil:

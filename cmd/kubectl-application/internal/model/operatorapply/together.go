@@ -54,8 +54,11 @@ func Children(
 			break
 		}
 	}
-	former, err := formerChildren(ctx, c, app, stored)
-	all, failure = append(all, former...), errors.Join(failure, err)
+	former, err := FormerChildren(ctx, c, app, stored)
+	failure = errors.Join(failure, err)
+	for _, outcome := range former {
+		all = append(all, candidate{row: outcome.planned.Child().Row, outcome: outcome})
+	}
 	if err := holdBack(app, all); err != nil {
 		return nil, err
 	}
@@ -150,8 +153,8 @@ func (o *Outcome) isInvalid(err error) bool {
 	return !isConflict
 }
 
-// formerChildren returns a deletion for each child that app renames, compared with the stored Application.
-func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (former []candidate, err error) {
+// FormerChildren returns a deletion for each child that app renames, compared with the stored Application. It sends no dry run.
+func FormerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (former []*Outcome, err error) {
 	for _, object := range children.Objects {
 		if stored == nil || object.Name(stored) == object.Name(app) {
 			continue
@@ -168,8 +171,7 @@ func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.A
 			return former, err
 		}
 		if planned.Prune {
-			outcome := &Outcome{Child: &children.Child{Object: object, App: stored, Live: live}, Effect: Deleted, Before: live, planned: planned}
-			former = append(former, candidate{row: row, outcome: outcome})
+			former = append(former, deletionOf(&children.Child{Object: object, App: stored, Live: live}, planned))
 		}
 	}
 	return former, nil
