@@ -171,13 +171,22 @@ func (s *testNamespace) expectReady(ctx context.Context, name string) *v1alpha1.
 	Eventually(func() string {
 		app = s.application(ctx, name)
 		return conditionOf(app, v1alpha1.ConditionReady)
-	}).WithContext(ctx).Should(Equal(rolledOut))
+	}).WithContext(ctx).Should(Equal(rolledOut), func() string { return s.describeRollout(ctx, app) })
 	Expect(conditionOf(app, v1alpha1.ConditionSynced)).To(Equal("True " + v1alpha1.ReasonSynced))
 	Expect(conditionOf(app, v1alpha1.ConditionStalled)).To(Equal("absent"))
 	Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseRunning))
 	Expect(app.Status.Conflicts).To(BeEmpty())
 	Expect(kstatus(app)).To(Equal(statusCurrent))
 	return app
+}
+
+// describeRollout shows whether a rollout waits for the operator, for Kubernetes' controllers, or for the simulated nodes.
+func (s *testNamespace) describeRollout(ctx context.Context, app *v1alpha1.Application) string {
+	workload, err := env.Kubectl(ctx, "get", "deployments,replicasets,pods", "--namespace="+s.name, "--selector=app="+app.Name, "--output=wide")
+	if err != nil {
+		workload = err.Error()
+	}
+	return fmt.Sprintf("Application %s reports: %s\n%s", app.Name, app.Status.Message, workload)
 }
 
 func (s *testNamespace) expectCondition(ctx context.Context, name, conditionType, want string) {
