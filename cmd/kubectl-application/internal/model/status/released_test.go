@@ -68,6 +68,10 @@ var releasedDiagnoses = map[string]map[string]string{
 		"container app keeps exiting with exit code 137 (CrashLoopBackOff). " +
 			"Its postStart hook may be failing: kubectl describe pod shows whether the hook or a probe stops it": "CrashLoopBackOff",
 	},
+	"v0.1.0-alpha.22": {
+		"no node satisfies their topology spread constraints (Unschedulable). " +
+			"Check topologyKey and maxSkew, or use ScheduleAnyway in the Application": "Unschedulable",
+	},
 }
 
 // reportOnMessage returns the report on a rollout whose pods were not read, as in a list.
