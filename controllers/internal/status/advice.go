@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // sourceOf returns the spec field that a conflicting field comes from. If the conflicting field excludes a desired
@@ -165,13 +166,13 @@ func advice(
 	var conflicts []ownership.Conflict
 	paths := map[string][]string{} // by their edit
 	valueAt := liveValues(result)
-	for _, field := range firstOf(fields, maxConflicts) { // the status does not list further fields
+	for _, field := range phrase.FirstOf(fields, phrase.MaxConflicts) { // the status does not list further fields
 		conflicts = append(conflicts, field.Conflicts...)
 		edit := specEdits(sources, result, valueAt, field)
 		if edit != "" && paths[edit] == nil {
 			edits = append(edits, edit)
 		}
-		paths[edit] = append(paths[edit], displayPath(field.Field))
+		paths[edit] = append(paths[edit], phrase.Path(field.Field))
 	}
 
 	if isStoppedByHotfix(result) {
@@ -186,7 +187,7 @@ func advice(
 		parts = append(parts, fmt.Sprintf("To change the spec, edit %s, and deploy that", manifest.mention()))
 	}
 	for _, edit := range edits {
-		parts = append(parts, fmt.Sprintf("For %s, you can %s", strings.Join(firstOf(paths[edit], maxNamedConflicts), " and "), edit))
+		parts = append(parts, fmt.Sprintf("For %s, you can %s", strings.Join(phrase.FirstOf(paths[edit], maxNamedConflicts), " and "), edit))
 	}
 	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return targetsOwnNumber(app, sources, result, c) }) {
 		parts = append(parts, "To keep a targetPort that is the port's number, "+setTargetsByNumber)
@@ -200,5 +201,5 @@ func advice(
 	} else if slices.ContainsFunc(conflicts, isWithAutoscaler) {
 		take = "If no HorizontalPodAutoscaler sets the count any more, " + takeField + " to apply the spec's value"
 	}
-	return sentences(append(parts, take)...)
+	return phrase.Sentences(append(parts, take)...)
 }

@@ -7,13 +7,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // If the API server rejects a status as too large, the outdated status remains, and the spec may already use most of
 // the object's size limit. So every part of the status that other clients can make longer has a bound.
 const (
-	// maxConflicts bounds the items of status.conflicts, and maxConflictBytes the total length of their paths.
-	maxConflicts     = 250
+	// maxConflictBytes bounds the total length of the paths in status.conflicts.
 	maxConflictBytes = 32 << 10
 	// maxReported bounds each list in a child's status. maxReportedText bounds its messages, and maxReportedName its other strings, in
 	// bytes.
@@ -28,7 +28,7 @@ func reportedDeployment(status *appsv1.DeploymentStatus) *appsv1.DeploymentStatu
 		return nil
 	}
 	reported := status.DeepCopy()
-	reported.Conditions = firstOf(reported.Conditions, maxReported)
+	reported.Conditions = phrase.FirstOf(reported.Conditions, maxReported)
 	for i := range reported.Conditions {
 		c := &reported.Conditions[i]
 		c.Reason = printable.Line(c.Reason, maxReportedName)
@@ -43,18 +43,15 @@ func reportedService(status *corev1.ServiceStatus) *corev1.ServiceStatus {
 		return nil
 	}
 	reported := status.DeepCopy()
-	reported.Conditions = firstOf(reported.Conditions, maxReported)
+	reported.Conditions = phrase.FirstOf(reported.Conditions, maxReported)
 	for i := range reported.Conditions {
 		reported.Conditions[i].Message = printable.Line(reported.Conditions[i].Message, maxReportedText)
 	}
-	reported.LoadBalancer.Ingress = firstOf(reported.LoadBalancer.Ingress, maxReported)
+	reported.LoadBalancer.Ingress = phrase.FirstOf(reported.LoadBalancer.Ingress, maxReported)
 	for i := range reported.LoadBalancer.Ingress {
 		ingress := &reported.LoadBalancer.Ingress[i]
-		ingress.Ports = firstOf(ingress.Ports, maxReported)
+		ingress.Ports = phrase.FirstOf(ingress.Ports, maxReported)
 		ingress.Hostname = printable.Line(ingress.Hostname, maxReportedName)
 	}
 	return reported
 }
-
-// firstOf returns at most limit items of a list.
-func firstOf[T any](list []T, limit int) []T { return list[:max(0, min(len(list), limit))] }

@@ -14,6 +14,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // sharedWarning is the beginning of the warning about shared fields. That warning is always the last part of a message.
@@ -63,7 +64,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 			}
 			if c.Owner().IsAutoscaler() {
 				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from %s",
-					result.Describe(), effect, ManifestOf(app.Name))
+					result.Describe(), effect, phrase.ManifestOf(app.Name))
 				if !c.Owner().IsHorizontalPodAutoscaler() { // the manager is only presumed to be an autoscaler
 					autoscaler += fmt.Sprintf(" or, if %q no longer scales it, run kubectl application take %s --shared --namespace=%s "+
 						"with that name in --manager", c.Manager, app.Name, app.Namespace)
@@ -71,7 +72,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 				continue
 			}
 			children = append(children, result.Describe())
-			fields[c.Manager] = append(fields[c.Manager], displayPath(c.Field))
+			fields[c.Manager] = append(fields[c.Manager], phrase.Path(c.Field))
 			managers = append(managers, c.Owner())
 		}
 	}
@@ -79,15 +80,15 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 		return autoscaler
 	}
 	warning := fmt.Sprintf("%s %s %s: %s", sharedWarning, strings.Join(slices.Compact(children), " and "), effect, listByManager(fields))
-	return sentences(warning, sharedRemedy(app, managers), autoscaler)
+	return phrase.Sentences(warning, sharedRemedy(app, managers), autoscaler)
 }
 
 // listByManager lists the fields of each manager, and names that manager once.
 func listByManager(fields map[string][]string) string {
 	var lists []string
-	for _, manager := range firstOf(slices.Sorted(maps.Keys(fields)), maxListedFields) {
+	for _, manager := range phrase.FirstOf(slices.Sorted(maps.Keys(fields)), phrase.MaxListed) {
 		slices.Sort(fields[manager])
-		lists = append(lists, fmt.Sprintf("%s of %q", listSome(slices.Compact(fields[manager])), manager))
+		lists = append(lists, fmt.Sprintf("%s of %q", phrase.List(slices.Compact(fields[manager])), manager))
 	}
 	return strings.Join(lists, "; ")
 }
@@ -139,7 +140,7 @@ func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 			}
 			remedy += "; or " + takeField
 		}
-		return sentences("Its pods do not run spec.image: the image is yielded, because it "+ownedBy(owners),
+		return phrase.Sentences("Its pods do not run spec.image: the image is yielded, because it "+ownedBy(owners),
 			aboutGit, "To roll out spec.image, "+remedy)
 	}
 	return ""

@@ -1,14 +1,13 @@
 package status
 
 import (
-	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 const (
@@ -16,9 +15,6 @@ const (
 	falseStatus = metav1.ConditionFalse
 	unknown     = metav1.ConditionUnknown
 )
-
-// maxMessage is the CRD's limit on the message of a condition, in bytes.
-const maxMessage = 32768
 
 // conditionState is the content of a condition. It has no timestamps, counters or resource versions, so it changes only with its cause.
 type conditionState struct {
@@ -58,7 +54,7 @@ func conditionOf(app *v1alpha1.Application, conditionType string, s conditionSta
 		ObservedGeneration: app.Generation,
 		LastTransitionTime: transition,
 		Reason:             s.reason,
-		Message:            s.render(maxMessage),
+		Message:            s.render(phrase.MaxMessage),
 	}
 }
 
@@ -82,13 +78,4 @@ func conditionsWithoutSync(app *v1alpha1.Application, s conditionState, now time
 		}
 	}
 	return conditions
-}
-
-// sentences joins the parts of a message that are not empty.
-func sentences(parts ...string) string {
-	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-	for i := range parts {
-		parts[i] = strings.TrimSuffix(parts[i], ".")
-	}
-	return strings.Join(parts, ". ")
 }

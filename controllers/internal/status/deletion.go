@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // OfDeletion returns the status of an Application that is being deleted. The status of its children keeps its last value.
@@ -19,7 +20,7 @@ func OfDeletion(app *v1alpha1.Application, children []ownership.Object, now time
 	status.Conflicts, status.ConflictCount = nil, 0
 	terminating := conditionState{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
 	status.Conditions = conditionsWithoutSync(app, terminating, now)
-	status.Message = printable.Line(terminating.message, maxMessage)
+	status.Message = printable.Line(terminating.message, phrase.MaxMessage)
 	status.ObservedGeneration = app.Generation
 	if status.Phase == "" {
 		status.Phase = v1alpha1.PhasePending
@@ -41,7 +42,7 @@ func deletionMessage(app *v1alpha1.Application, children []ownership.Object) str
 		}
 	}
 	slices.Sort(waits)
-	return fmt.Sprintf("Application %s is being deleted, and waits %s", app.Name, strings.Join(firstOf(waits, maxListedFields), ", and "))
+	return fmt.Sprintf("Application %s is being deleted, and waits %s", app.Name, strings.Join(phrase.FirstOf(waits, phrase.MaxListed), ", and "))
 }
 
 // listRemaining names the remaining children and their finalizers.
@@ -51,7 +52,7 @@ func listRemaining(children []ownership.Object) string {
 		name := child.GetObjectKind().GroupVersionKind().Kind + " " + child.GetName()
 		finalizers := slices.DeleteFunc(slices.Clone(child.GetFinalizers()), func(f string) bool { return f == metav1.FinalizerDeleteDependents })
 		if len(finalizers) > 0 {
-			name += " (with the finalizer " + printable.Line(strings.Join(firstOf(finalizers, maxListedFields), ", "), maxReportedName) + ")"
+			name += " (with the finalizer " + printable.Line(strings.Join(phrase.FirstOf(finalizers, phrase.MaxListed), ", "), maxReportedName) + ")"
 		}
 		names = append(names, name)
 	}

@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // OfFailure returns the status after a failure to set the finalizer or to orphan a child. A transient error is not reported.
@@ -34,7 +35,7 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	status.ConflictCount = max(left, status.ConflictCount-(reported-left))
 	addConflicts(&status, v1alpha1.Kind, app.Name, failed.Conflicts)
 	status.Conditions = conditionsWithoutSync(app, sync, now)
-	status.Message = printable.Line(sync.message, maxMessage)
+	status.Message = printable.Line(sync.message, phrase.MaxMessage)
 	if stalled, ok := stalledState(sync, rolloutState{}); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}

@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // maxHints is the maximum number of hints for one Application.
@@ -32,10 +33,10 @@ func (h *hints) add(format string, args ...any) {
 	}
 	for i, arg := range args {
 		if text, ok := arg.(string); ok {
-			args[i] = displayPath(text)
+			args[i] = phrase.Path(text)
 		}
 	}
-	if hint := printable.Line(fmt.Sprintf(format, args...), maxNote); !slices.Contains(*h, hint) {
+	if hint := printable.Line(fmt.Sprintf(format, args...), phrase.MaxNote); !slices.Contains(*h, hint) {
 		*h = append(*h, hint)
 	}
 }
@@ -116,7 +117,7 @@ func (h *hints) onProblems(app *v1alpha1.Application, sources *desired.Sources, 
 			return
 		}
 		if problem.Container == "" || isContainerInSpec(app, sources, problem.Container) {
-			*h = append(*h, printable.Line(problem.Message, maxNote))
+			*h = append(*h, printable.Line(problem.Message, phrase.MaxNote))
 		}
 	}
 }

@@ -1,5 +1,9 @@
 package status
 
+import (
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
+)
+
 // manifestName names the user's file in the sentences of one message. A value lasts only if it is in that file, because the
 // next release undoes an edit of the Application in the cluster.
 type manifestName struct {
@@ -13,10 +17,5 @@ func (m *manifestName) mention() string {
 		return "the manifest"
 	}
 	m.isMentioned = true
-	return ManifestOf(m.application)
-}
-
-// ManifestOf returns the full name of the user's file for an Application.
-func ManifestOf(application string) string {
-	return "the manifest or Helm values of Application " + application
+	return phrase.ManifestOf(m.application)
 }

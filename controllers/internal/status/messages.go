@@ -12,10 +12,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
-
-// maxListedFields bounds how many fields a message names, apart from conflicting ones.
-const maxListedFields = 8
 
 // somePodsUnavailable replaces podhealth.PhrasePodsUnavailable in status.message while the Application still serves.
 const somePodsUnavailable = "Enough pods are still available, but some are not: "
@@ -23,9 +21,9 @@ const somePodsUnavailable = "Enough pods are still available, but some are not: 
 // withPodFailure adds the sentence on unavailable pods to a message. A blocked update comes first, since it may be the fix.
 func withPodFailure(message, failure string, sync conditionState) string {
 	if sync.isTrue() {
-		return sentences(failure, message)
+		return phrase.Sentences(failure, message)
 	}
-	return sentences(message, failure)
+	return phrase.Sentences(message, failure)
 }
 
 const beforeCommand = ". To end the conflict with the plugin, run "
@@ -52,20 +50,14 @@ func resolveCommand(app *v1alpha1.Application) string {
 	return "kubectl application resolve " + app.Name + " --namespace=" + app.Namespace
 }
 
-// maxShown bounds the length of a field's path in a message, in bytes.
-const maxShown = 256
-
-// displayPath returns a printable, bounded form of a path. A map key can contain any text.
-func displayPath(path string) string { return printable.Line(path, maxShown) }
-
 // mutatedMessage names the fields that the API server or admission has changed, and how the pods get the spec's values back.
 func mutatedMessage(result *outcome.Result) string {
 	message := fmt.Sprintf("%s matches the spec except for fields that a webhook or policy has changed, or that the API server ignores: %s",
-		result.Describe(), listSome(mutations(result.Mutated)))
+		result.Describe(), phrase.List(mutations(result.Mutated)))
 	if !reach.ChangesPods(*result.Mutated) {
 		return message
 	}
-	return sentences(message, "Once the webhook or policy is removed, change a pod field, such as spec.podAnnotations, "+
+	return phrase.Sentences(message, "Once the webhook or policy is removed, change a pod field, such as spec.podAnnotations, "+
 		"to give the pods the spec's values; kubectl rollout restart does not do that")
 }
 
@@ -82,7 +74,7 @@ func yieldMessage(app *v1alpha1.Application, sources *desired.Sources, result *o
 	if len(abandoned) < len(ownership.GroupByField(result.Conflicts)) {
 		parts = append(parts, each+" is applied again as soon as its manager releases it or sets the desired value")
 	}
-	return sentences(parts...)
+	return phrase.Sentences(parts...)
 }
 
 // abandoned returns the conflicting fields that no manager will ever release: a replica count that was scaled to zero,

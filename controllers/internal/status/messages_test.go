@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -255,12 +255,6 @@ func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 	}
 }
 
-func TestSentencesAreJoinedWithoutEmptyParts(t *testing.T) {
-	if got, want := sentences("It failed: no.", "", "Try again"), "It failed: no. Try again"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
 // The messages of several children are joined, so each must begin like a sentence.
 func TestRejectionMessagesBeginWithCapital(t *testing.T) {
 	for _, code := range []int32{403, 422, 500} {
@@ -295,7 +289,7 @@ func TestStatusListsAndCountsFieldConflicts(t *testing.T) {
 
 // The API server would reject a status that is too large.
 func TestStatusStaysWithinSizeLimitWithManyConflicts(t *testing.T) {
-	const conflicts = maxConflicts + 50
+	const conflicts = phrase.MaxConflicts + 50
 	deployment, service := unchangedResults()
 	long := strings.Repeat("x", 1<<16)
 	for n := range conflicts {
@@ -331,23 +325,5 @@ func TestStatusStaysWithinSizeLimitWithManyConflicts(t *testing.T) {
 	}
 	if len(live.Status.Conditions) != 502 {
 		t.Error("Derive modified the cached Deployment")
-	}
-}
-
-func TestPrintableLineEscapesAndTruncates(t *testing.T) {
-	for _, c := range []struct {
-		text  string
-		limit int
-		want  string
-	}{
-		{"just right", 10, "just right"},
-		{"much too long", 10, "much to…"},
-		{"äöüäöüäöü", 10, "äöü…"},
-		{"a\x1b[0m\nb\u202e", 40, `a\x1b[0m\nb\u202e`},
-		{"\n\n\n\n\n", 8, `\n\n\…`},
-	} {
-		if got := printable.Line(c.text, c.limit); got != c.want {
-			t.Errorf("Line(%q, %d) = %q, want %q", c.text, c.limit, got, c.want)
-		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // observed summarizes the state of the optional children for the status.
@@ -37,7 +38,7 @@ func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all 
 		case o.Unreachable != "":
 			all.unreachable = conditionState{status: falseStatus, reason: o.Unreachable, message: result.Describe() + " " + o.Warning}
 		case o.Warning != "":
-			all.warnings = sentences(all.warnings, result.Describe()+" "+o.Warning)
+			all.warnings = phrase.Sentences(all.warnings, result.Describe()+" "+o.Warning)
 		}
 		if row.IsEntrance {
 			all.address = o.Address

@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // reachableState returns the condition Reachable from the results of the Deployment and the Service.
@@ -83,7 +84,7 @@ func missedBy(service *corev1.Service, pods *corev1.PodTemplateSpec) *outage {
 		return &outage{
 			reason: v1alpha1.ReasonPortWithoutTarget,
 			finding: fmt.Sprintf("reaches no pod on port %d, because no container has a port named %s",
-				ports[0].Port, displayPath(ports[0].TargetPort.StrVal)),
+				ports[0].Port, phrase.Path(ports[0].TargetPort.StrVal)),
 			remedy: "correct its targetPort, or name the container's port",
 		}
 	}
@@ -102,7 +103,7 @@ func missedWhileOld(service *corev1.Service, old *corev1.PodTemplateSpec) *outag
 		return &outage{
 			reason: v1alpha1.ReasonPortWithoutTarget,
 			finding: fmt.Sprintf("reaches no pod on port %d until a new one is available, because the old pods have no port named %s",
-				ports[0].Port, displayPath(ports[0].TargetPort.StrVal)),
+				ports[0].Port, phrase.Path(ports[0].TargetPort.StrVal)),
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // Recreated returns a message if the operator has created a child again that another client had deleted, and otherwise "".
@@ -17,7 +18,7 @@ func Recreated(app *v1alpha1.Application, child *outcome.Result) string {
 	if child.Outcome != outcome.Created || !hasCurrentStatus(app) || !wasReported(&app.Status, child.Kind) {
 		return ""
 	}
-	return sentences(
+	return phrase.Sentences(
 		fmt.Sprintf("%s was deleted, so the operator created it again, without any manual changes", child.Describe()),
 		when(child.Kind == desired.ServiceKind.Kind, "Its address and its node ports may have changed"),
 	)

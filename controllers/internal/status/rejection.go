@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // rejectionMessage explains why a request for an object failed.
@@ -27,7 +28,7 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 	case outcome.IsLocal(result.Err) && result.Intent == nil:
 		return InvalidSpec(result.Err)
 	case outcome.IsLocal(result.Err):
-		return "The API server would reject " + result.Describe() + ": " + printable.Line(result.Err.Error(), maxNote)
+		return "The API server would reject " + result.Describe() + ": " + printable.Line(result.Err.Error(), phrase.MaxNote)
 	case errors.Is(result.Err, outcome.ErrPanicked):
 		return "The operator has a bug: its log has the details (\"Observed a panic\"). Report it, and undo the last change of the spec until it is fixed"
 	case errors.As(result.Err, &tooLarge):
@@ -59,7 +60,7 @@ func quote(err error, named func(metav1.StatusCause) string) string {
 		return bound(message)
 	}
 	var parts []string
-	for _, cause := range firstOf(causes, maxCauses) {
+	for _, cause := range phrase.FirstOf(causes, maxCauses) {
 		parts = append(parts, printable.Line(named(cause), maxQuoted)+": "+bound(cause.Message))
 	}
 	switch {
@@ -83,9 +84,6 @@ func olderCluster(err error) string {
 	}
 	return ", since this cluster is older than Kubernetes " + version.DefaultKubeBinaryVersion + ", the version that the operator was built for"
 }
-
-// maxNote bounds a quoted error, in bytes.
-const maxNote = 1024
 
 // describeRequest names the request that failed, such as "Reading Deployment web".
 func describeRequest(result *outcome.Result) string {
@@ -116,6 +114,6 @@ func InvalidSpec(err error) string {
 
 // TooLarge returns the message for a child whose managedFields are too large to decode.
 func TooLarge(result *outcome.Result, err error) string {
-	return result.Describe() + " cannot be updated: " + printable.Line(err.Error(), maxNote) +
+	return result.Describe() + " cannot be updated: " + printable.Line(err.Error(), phrase.MaxNote) +
 		". Remove that entry from metadata.managedFields with kubectl patch"
 }

@@ -3,7 +3,6 @@ package status
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -11,6 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // withThrottling replaces the condition Synced by Throttled if there is a cause. The cause lasts until the budget has
@@ -31,7 +31,7 @@ func ThrottlingCause(result *outcome.Result) string {
 	}
 	fields := ""
 	if changingFields := changingFields(result.Difference); len(changingFields) > 0 {
-		fields = "Changing fields: " + listSome(changingFields) + ". "
+		fields = "Changing fields: " + phrase.List(changingFields) + ". "
 	}
 	return fmt.Sprintf("The operator's changes to %s keep being undone, so it writes less often. %s%s",
 		result.Describe(), fields, likelyWriter(result.Live, result.Difference))
@@ -39,7 +39,7 @@ func ThrottlingCause(result *outcome.Result) string {
 
 // changingFields names the fields in which a child differs from the desired state.
 func changingFields(difference ownership.Difference) []string {
-	fields := slices.Concat(mutations(&difference), leavesOf(difference.Missing), leavesOf(difference.Extra))
+	fields := slices.Concat(mutations(&difference), phrase.Leaves(difference.Missing), phrase.Leaves(difference.Extra))
 	slices.Sort(fields)
 	return slices.Compact(fields)
 }
@@ -56,7 +56,7 @@ func likelyWriter(live ownership.Object, difference ownership.Difference) string
 			"the audit log of the API server identifies the client", v1alpha1.FieldManager)
 	}
 	if managers := latestManagers(live); len(managers) > 0 {
-		return "Last written by: " + listSome(managers)
+		return "Last written by: " + phrase.List(managers)
 	}
 	return "No other field manager appears in managedFields: look for webhooks, and for clients that replace the object"
 }
@@ -74,24 +74,16 @@ func latestManagers(live ownership.Object) []string {
 			latest, names = *entry.Time, nil
 		}
 		if latest.Equal(entry.Time) {
-			names = append(names, DescribeOwner(managedfields.ManagerOf(&entry)))
+			names = append(names, phrase.Owner(managedfields.ManagerOf(&entry)))
 		}
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }
 
-// listSome joins at most maxListedFields parts, and counts the rest.
-func listSome(parts []string) string {
-	if len(parts) > maxListedFields {
-		parts = append(slices.Clone(parts[:maxListedFields]), fmt.Sprintf("and %d more", len(parts)-maxListedFields))
-	}
-	return strings.Join(parts, "; ")
-}
-
 // unorderedMessage names the reordered lists.
 func unorderedMessage(result *outcome.Result) string {
 	return fmt.Sprintf("%s has all values of the spec, but a client keeps reordering these lists: %s. The operator restored the order %d times and has stopped. "+
 		"Use the client's order in the spec, or stop the client and then change the spec",
-		result.Describe(), listSome(leavesOf(result.Difference.Reordered)), outcome.MaxRestored)
+		result.Describe(), phrase.List(phrase.Leaves(result.Difference.Reordered)), outcome.MaxRestored)
 }

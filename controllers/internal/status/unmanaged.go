@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 var specPath = fieldpath.MakePathOrDie("spec")
@@ -36,10 +37,10 @@ func unmanagedMessage(result *outcome.Result, except ...string) string {
 			continue
 		}
 		entry.Fields.Iterate(func(path fieldpath.Path) {
-			part := foreignPart(path, result.Intent.Fields())
+			part := phrase.ForeignPart(path, result.Intent.Fields())
 			isEntry := managedfields.IsWithin(path, specPath) && part[len(part)-1].Key != nil
 			if isEntry {
-				owners[displayPath(part.String())] = append(owners[displayPath(part.String())], fmt.Sprintf("%q", entry.Name))
+				owners[phrase.Path(part.String())] = append(owners[phrase.Path(part.String())], fmt.Sprintf("%q", entry.Name))
 			}
 		})
 	}
@@ -50,7 +51,7 @@ func unmanagedMessage(result *outcome.Result, except ...string) string {
 	unowned.Iterate(func(path fieldpath.Path) {
 		isEntry := managedfields.IsWithin(path, specPath) && path[len(path)-1].Key != nil
 		if isEntry {
-			unownedItems[displayPath(path.String())] = nil
+			unownedItems[phrase.Path(path.String())] = nil
 		}
 	})
 	var parts []string
@@ -62,7 +63,7 @@ func unmanagedMessage(result *outcome.Result, except ...string) string {
 		parts = append(parts, fmt.Sprintf("%s has fields that no manager owns: %s. They are %s",
 			result.Describe(), listOwned(unownedItems), unownedOrigins))
 	}
-	return sentences(parts...)
+	return phrase.Sentences(parts...)
 }
 
 // Retained returns the leftovers of an apply, and a message that names them: the fields that the operator has stopped
@@ -79,7 +80,7 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 			continue
 		}
 		entry.Fields.Intersection(released).Iterate(func(path fieldpath.Path) {
-			field := displayPath(foreignPart(path, result.Intent.Fields()).String())
+			field := phrase.Path(phrase.ForeignPart(path, result.Intent.Fields()).String())
 			owners[field] = append(owners[field], fmt.Sprintf("%q", entry.Name))
 		})
 	}
@@ -103,7 +104,7 @@ func ownersByField(entries managedfields.Entries) map[string][]string {
 	owners := map[string][]string{}
 	for _, entry := range entries {
 		for path := range entry.Fields.Leaves().All() {
-			field := displayPath(path.String())
+			field := phrase.Path(path.String())
 			owners[field] = append(owners[field], fmt.Sprintf("%q", entry.Name))
 		}
 	}
@@ -118,36 +119,25 @@ func unownedObstacles(result *outcome.Result) string {
 	}
 	var fields []string
 	for _, path := range plan.UnownedObstacles(result.Intent, result.Live, outcome.RejectedFields(result.Err)) {
-		fields = append(fields, displayPath(path.String()))
+		fields = append(fields, phrase.Path(path.String()))
 	}
 	if len(fields) == 0 {
 		return ""
 	}
 	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the Application's manifest or Helm values, "+
-		"or remove the field from the %s", result.Describe(), listSome(fields), result.Kind)
+		"or remove the field from the %s", result.Describe(), phrase.List(fields), result.Kind)
 }
 
 // unownedOrigins lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.
 const unownedOrigins = "left over from an earlier spec, or set by a webhook or policy"
 
-// foreignPart returns the shortest prefix of path under which the operator owns no field, such as a whole list item.
-func foreignPart(path fieldpath.Path, own *fieldpath.Set) fieldpath.Path {
-	for n := 1; n < len(path); n++ {
-		// Do not stop at a list: name its item.
-		if !managedfields.Holds(own, path[:n]) && path[n].Key == nil {
-			return path[:n]
-		}
-	}
-	return path
-}
-
 func listOwned(owners map[string][]string) string {
 	fields := slices.Sorted(maps.Keys(owners))
-	for i, field := range firstOf(fields, maxListedFields) {
+	for i, field := range phrase.FirstOf(fields, phrase.MaxListed) {
 		slices.Sort(owners[field])
 		if len(owners[field]) > 0 {
 			fields[i] = fmt.Sprintf("%s of %s", field, strings.Join(slices.Compact(owners[field]), " and "))
 		}
 	}
-	return listSome(fields)
+	return phrase.List(fields)
 }

@@ -5,6 +5,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // OfUnread returns the status of an Application that cannot be read whole, for the given cause. The status of its children
@@ -17,6 +18,6 @@ func OfUnread(app *v1alpha1.Application, cause string, now time.Time) v1alpha1.A
 	status.Conditions = append(conditionsWithoutSync(app, sync, now), conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	status.Phase = v1alpha1.PhaseFailed
 	status.ObservedGeneration = app.Generation
-	status.Message = printable.Line(sync.message, maxMessage)
+	status.Message = printable.Line(sync.message, phrase.MaxMessage)
 	return status
 }

@@ -9,6 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
 // Warnings returns an admission warning for each conflicting field of a child.
@@ -16,12 +17,12 @@ func Warnings(app *v1alpha1.Application, child *outcome.Result) (warnings []stri
 	sources := desired.SourcesOf(app)
 	fields := ownership.GroupByField(child.Conflicts)
 	for i, field := range fields {
-		if i == maxListedFields {
+		if i == phrase.MaxListed {
 			warnings = append(warnings, fmt.Sprintf("%d more fields of %s will not take effect", len(fields)-i, child.Describe()))
 			break
 		}
 		warnings = append(warnings, fmt.Sprintf("%s will not take effect: %s of %s %s",
-			specField(sources, child, field.Conflicts[0]), displayPath(field.Field), child.Describe(), ownedBy(field.Conflicts)))
+			specField(sources, child, field.Conflicts[0]), phrase.Path(field.Field), child.Describe(), ownedBy(field.Conflicts)))
 	}
 	switch isFirm := slices.ContainsFunc(child.Conflicts, ownership.Conflict.IsFirm); {
 	case isFirm:
@@ -38,5 +39,5 @@ func specField(sources *desired.Sources, child *outcome.Result, conflict ownersh
 	if !exists || !source.Held {
 		return "A part of the spec"
 	}
-	return displayPath(strings.TrimPrefix(source.Path.String(), "."))
+	return phrase.Path(strings.TrimPrefix(source.Path.String(), "."))
 }

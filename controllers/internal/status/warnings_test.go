@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -47,7 +48,7 @@ func TestConflictWarningsNameFieldsAndOwners(t *testing.T) {
 	renamed := on(`.spec.template.spec.containers[name="old"].image`, "kubectl-create", "")
 	renamed.Against = `.spec.template.spec.containers[name="app"]`
 	var many []ownership.Conflict
-	for i := range maxListedFields + 2 {
+	for i := range phrase.MaxListed + 2 {
 		many = append(many, on(fmt.Sprintf(`.spec.template.spec.containers[name="app"].env[name="V%d"].value`, i), "vault", ""))
 	}
 	for _, c := range []struct {
@@ -75,7 +76,7 @@ func TestConflictWarningsNameFieldsAndOwners(t *testing.T) {
 		}
 	}
 	got := Warnings(fixture.App(), resultWithConflicts(t, fixture.App(), "Deployment", many...))
-	if len(got) != maxListedFields+2 || got[maxListedFields] != "2 more fields of Deployment web will not take effect" {
+	if len(got) != phrase.MaxListed+2 || got[phrase.MaxListed] != "2 more fields of Deployment web will not take effect" {
 		t.Errorf("%d warnings: %q", len(got), got[len(got)-2])
 	}
 }
