@@ -25,14 +25,14 @@ func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all 
 		if row.Observe == nil || !row.Wanted(app) {
 			continue
 		}
-		result := resultOf(results, row.Kind, row.Name(app))
+		result := outcome.Find(results, row.Kind.Kind, row.Name(app))
 		if result.Live == nil {
 			if row.IsEntrance {
 				all.unreachable = conditionState{status: falseStatus, reason: v1alpha1.ReasonRouteMissing, message: result.Describe() + " " + isMissing}
 			}
 			continue
 		}
-		deployment, _ := resultOf(results, desired.DeploymentKind, app.Name).Live.(*appsv1.Deployment)
+		deployment, _ := outcome.Find(results, desired.DeploymentKind.Kind, app.Name).Live.(*appsv1.Deployment)
 		o := row.Observe(result.Live, deployment)
 		switch {
 		case o.Unreachable != "":

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -107,16 +106,6 @@ func missedWhileOld(service *corev1.Service, old *corev1.PodTemplateSpec) *outag
 		}
 	}
 	return nil
-}
-
-// resultOf returns the result of the child with a kind and a name. It is empty if there is none.
-func resultOf(results []*outcome.Result, kind *desired.Kind, name string) *outcome.Result {
-	for _, result := range results {
-		if result.Kind == kind.Kind && result.Name == name {
-			return result
-		}
-	}
-	return &outcome.Result{Kind: kind.Kind, Name: name}
 }
 
 // addressOf returns the address for the clients of a Service: that of its load balancer, its cluster IP or, without one, its DNS name.
