@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/controllers/internal/status/message/conflict"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
@@ -54,7 +55,7 @@ func conditionOf(app *v1alpha1.Application, conditionType string, s conditionSta
 		ObservedGeneration: app.Generation,
 		LastTransitionTime: transition,
 		Reason:             s.reason,
-		Message:            s.render(phrase.MaxMessage),
+		Message:            conflict.Render(s.message, s.command, phrase.MaxMessage),
 	}
 }
 

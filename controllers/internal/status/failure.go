@@ -7,9 +7,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/conflict"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
@@ -20,7 +20,7 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	case outcome.Conflict:
 		sync.reason = v1alpha1.ReasonFieldConflict
 		sync.stalled = true
-		sync.message = finalizerMessage(app, failed.Conflicts)
+		sync.message = conflict.OnFinalizer(app, failed.Conflicts)
 	case outcome.Rejected:
 		sync.reason = outcome.Classify(failed.Err).Reason()
 		sync.message = consequenceOf(app, failed) + rejectionMessage(desired.SourcesOf(app), failed)
@@ -64,11 +64,4 @@ func consequenceOf(app *v1alpha1.Application, failed *outcome.Result) string {
 		step = "orphan " + failed.Describe()
 	}
 	return fmt.Sprintf("Application %s is being deleted, and waits for the operator to %s. ", app.Name, step)
-}
-
-// finalizerMessage names the manager that blocks the finalizer, and the remedy.
-func finalizerMessage(app *v1alpha1.Application, conflicts []ownership.Conflict) string {
-	return fmt.Sprintf("The finalizer that deletionPolicy %s needs cannot be added to Application %s, so its children are not updated: %s. "+
-		"Remove the field finalizers from that manager's manifest, or set deletionPolicy to %s",
-		v1alpha1.DeletionOrphan, app.Name, listConflicts(nil, conflicts), v1alpha1.DeletionDelete)
 }

@@ -6,6 +6,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
@@ -50,7 +51,7 @@ func reachableState(deployment, service *outcome.Result) conditionState {
 			"has no address yet, because its load balancer is pending: the Events of the Service show the progress")
 	}
 	message := service.Describe() + " reaches the pods on each of its ports"
-	if isAtZero(deployment) {
+	if ptr.Deref(liveDeployment.Spec.Replicas, 1) == 0 {
 		message = fmt.Sprintf("%s has no pod to reach, because %s is scaled to zero", service.Describe(), deployment.Describe())
 	}
 	return conditionState{status: trueStatus, reason: v1alpha1.ReasonReachable, message: message}

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -18,10 +17,11 @@ func Recreated(app *v1alpha1.Application, child *outcome.Result) string {
 	if child.Outcome != outcome.Created || !hasCurrentStatus(app) || !wasReported(&app.Status, child.Kind) {
 		return ""
 	}
-	return phrase.Sentences(
-		fmt.Sprintf("%s was deleted, so the operator created it again, without any manual changes", child.Describe()),
-		when(child.Kind == desired.ServiceKind.Kind, "Its address and its node ports may have changed"),
-	)
+	message := child.Describe() + " was deleted, so the operator created it again, without any manual changes"
+	if child.Kind == desired.ServiceKind.Kind {
+		return phrase.Sentences(message, "Its address and its node ports may have changed")
+	}
+	return message
 }
 
 // hasCurrentStatus reports whether the stored status describes the current spec in this cluster. The status from a backup

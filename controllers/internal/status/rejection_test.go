@@ -14,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/component-base/version"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -124,17 +123,5 @@ func TestRejectedLabelIsNamedByTheFieldThatHasIt(t *testing.T) {
 		if got := name(cause); got != want {
 			t.Errorf("%s: got %s, want %s", value, got, want)
 		}
-	}
-}
-
-// The conflicting field excludes a field that has left the spec, so no value in the spec would resolve the conflict.
-func TestNoAdviceToSetFieldThatLeftTheSpec(t *testing.T) {
-	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
-	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
-	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
-	got := specEdits(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"), live,
-		ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
-	if got != "" {
-		t.Errorf("got %q", got)
 	}
 }

@@ -141,3 +141,19 @@ func listOwned(owners map[string][]string) string {
 	}
 	return phrase.List(fields)
 }
+
+// Dropped returns the fields that the operator has taken from one-time managers, and a message that names them.
+func Dropped(result *outcome.Result) (fields []string, message string) {
+	if len(result.Dropped) == 0 {
+		return nil, ""
+	}
+	owners := ownersByField(result.Dropped)
+	verb := "has"
+	for _, entry := range result.Dropped {
+		if !entry.Fields.Leaves().Intersection(result.Difference.Changed.Union(result.Difference.Extra)).Empty() {
+			verb = "had"
+		}
+	}
+	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec %s the live values of these fields of %s, so the operator dropped the claims of "+
+		"their one-time field managers: %s", verb, result.Describe(), listOwned(owners))
+}

@@ -1,8 +1,6 @@
-package status
+package conflict
 
-import (
-	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
-)
+import "mycompany.io/application-operator/controllers/internal/status/message/phrase"
 
 // manifestName names the user's file in the sentences of one message. A value lasts only if it is in that file, because the
 // next release undoes an edit of the Application in the cluster.
