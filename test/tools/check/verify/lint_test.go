@@ -26,7 +26,7 @@ import (
 const root = "../../../.."
 
 // customLinters are the linters that have rules of this project.
-const customLinters = "depguard,forbidigo,importas,nolintlint"
+const customLinters = "depguard,exhaustive,forbidigo,importas,nolintlint"
 
 // The next test enables these linters itself, so it would pass even if make lint did not run them.
 func TestConfigurationEnablesTheLintersWithCustomRules(t *testing.T) {
