@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -35,6 +36,15 @@ func TestReadmeShowsTheTourThatTheDemoChecks(t *testing.T) {
 	for _, step := range tour {
 		for _, command := range step.commands {
 			g.Expect(string(readme)).To(ContainSubstring("$ " + command + "\n"))
+		}
+	}
+}
+
+// By default, an interactive zsh takes a pasted # for a command.
+func TestPrintedTourHasNoComment(t *testing.T) {
+	for line := range strings.Lines(tourScript()) {
+		if strings.Contains(line, "#") {
+			t.Errorf("this line has a comment: %s", line)
 		}
 	}
 }

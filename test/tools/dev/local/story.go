@@ -92,11 +92,11 @@ var tour = []struct {
 	},
 }
 
-// tourScript returns the tour as a shell script with comments.
+// tourScript returns the tour as a shell script. echo prints each title, because zsh would run a pasted comment.
 func tourScript() string {
 	var script strings.Builder
 	for i, step := range tour {
-		fmt.Fprintf(&script, "\n# %d. %s\n", i+1, step.title)
+		fmt.Fprintf(&script, "\necho %s\n", shellQuote(fmt.Sprintf("%d. %s", i+1, step.title)))
 		for _, command := range step.commands {
 			fmt.Fprintln(&script, command)
 		}
