@@ -15,6 +15,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
@@ -127,8 +129,27 @@ func (w *Writer) Create(
 	return created, w.sender.Apply(ctx, wire.NewConfiguration(created, created), client.FieldOwner(manager))
 }
 
-// annotate sets the consent annotation, or removes it if name is nil. It fails if the object was re-created.
+// dropEmptyMaps removes the claims on an empty map of labels or annotations, with which the applies of an adoption would conflict.
+func (w *Writer) dropEmptyMaps(ctx context.Context, object *unstructured.Unstructured) error {
+	if takeover.EmptyMaps(object).Empty() {
+		return nil
+	}
+	return w.rewrite(ctx, object, func(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
+		rewrite, err := ownership.NewRewrite(live)
+		if err != nil {
+			return nil, err
+		}
+		rewrite.Drop(takeover.EmptyMaps(live), func(managedfields.Manager) bool { return true })
+		return rewrite, nil
+	})
+}
+
+// annotate sets the consent annotation, or removes it if name is nil. It first drops the claims on empty maps, which would block the
+// operator. It fails if the object was re-created.
 func (w *Writer) annotate(ctx context.Context, live *unstructured.Unstructured, name *string) (*unstructured.Unstructured, error) {
+	if err := w.dropEmptyMaps(ctx, live); err != nil {
+		return nil, err
+	}
 	type metadata struct {
 		UID         types.UID          `json:"uid"`
 		Annotations map[string]*string `json:"annotations"`

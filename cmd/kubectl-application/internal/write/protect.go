@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
@@ -61,6 +62,12 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 	}
 	if live.GetUID() != reviewed.GetUID() {
 		return fmt.Errorf("%s was re-created after the preview: repeat the command", nameOf(live))
+	}
+	if w.options.IsDryRun() && !takeover.EmptyMaps(live).Empty() {
+		return nil // a dry run cannot drop those claims, so its apply would conflict
+	}
+	if err := w.dropEmptyMaps(ctx, live); err != nil {
+		return err
 	}
 	annotations := map[string]string{}
 	for _, p := range protections {

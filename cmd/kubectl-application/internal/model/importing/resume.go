@@ -96,7 +96,7 @@ func (p *Plan) resumeChild(ctx context.Context, child *children.Child) error {
 	switch {
 	case child.Live == nil:
 		return nil
-	case !takeover.IsAdopted(child) && !hasConsent(child):
+	case !takeover.IsAdopted(child) && !hasConsent(child), !takeover.EmptyMaps(child.Live).Empty():
 		return p.preview(ctx, p.Application, child.Object)
 	case child.SkipReason() != "":
 		p.refuse(child)

@@ -61,10 +61,12 @@ func WhyPending(child *children.Child, timedOut bool) error {
 	app := child.App
 	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 	failed := synced != nil && synced.ObservedGeneration == app.Generation && synced.Status == metav1.ConditionFalse
+	// The operator may not have seen yet that the claim on an empty map is gone.
+	hasConflict := slices.ContainsFunc(app.Status.Conflicts, func(c v1alpha1.FieldConflict) bool { return !IsEmptyMap(c.Field) })
 	switch {
 	case app.Spec.Paused:
 		return fmt.Errorf("the operator does not adopt %s while the Application is paused", child.Reference())
-	case failed && synced.Reason == v1alpha1.ReasonFieldConflict, failed && synced.Reason == v1alpha1.ReasonInvalid:
+	case failed && synced.Reason == v1alpha1.ReasonFieldConflict && hasConflict, failed && synced.Reason == v1alpha1.ReasonInvalid:
 		return fmt.Errorf("the operator has not adopted %s: %s", child.Reference(), synced.Message)
 	case failed && timedOut:
 		return fmt.Errorf("--timeout has passed, and the operator has not adopted %s yet. Its last report: %s", child.Reference(), synced.Message)

@@ -19,6 +19,7 @@ func TestPendingAdoptionNamesTheTimeoutOnlyIfMoreTimeCanHelp(t *testing.T) {
 		app.Status.Conditions = []metav1.Condition{
 			{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: reason, ObservedGeneration: app.Generation},
 		}
+		app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "Deployment", Field: ".spec.replicas"}}
 		err := WhyPending(&children.Child{Object: appobject.Deployment, App: app}, true)
 		if err == nil || strings.Contains(fmt.Sprint(err), "--timeout") != want {
 			t.Errorf("%s: got %v", reason, err)
