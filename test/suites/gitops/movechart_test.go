@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -23,30 +22,20 @@ const (
 
 // chartMove runs the commands of the page on moving a chart, with Helm's binary, on a copy of testdata/shop.
 type chartMove struct {
-	*journey
+	*terminal
 	// values is the release's values file, which stands in for the page's prod.yaml.
 	values string
-	folder string
 	// These are the commands of the page's steps.
 	copyTemplate, compare, upgrade, release string
 	firstUpgrade, adopt                     manual.Command
 }
 
 func newChartMove(j *journey, values string) *chartMove {
-	root := j.t.TempDir()
-	m := &chartMove{journey: j, values: values, folder: filepath.Join(root, "shop")}
+	m := &chartMove{terminal: j.newTerminal("--namespace shop", "--namespace "+j.namespace, "prod.yaml", values), values: values}
 	j.Expect(os.CopyFS(m.folder, os.DirFS("testdata/shop"))).To(Succeed())
-
-	// The shell finds the repository and the programs as a user's shell does.
-	checkout, err := filepath.Abs("../../..")
-	j.Expect(err).NotTo(HaveOccurred())
 	helm, err := harness.BuildHelm(j.t.Context())
 	j.Expect(err).NotTo(HaveOccurred())
-	kubectl, err := j.env.KubectlCommand(j.t.Context())
-	j.Expect(err).NotTo(HaveOccurred())
-	for name, target := range map[string]string{"application-operator": checkout, "helm": helm, "kubectl": kubectl.Path, "kubectl-application": j.plugin} {
-		j.Expect(os.Symlink(target, filepath.Join(root, name))).To(Succeed())
-	}
+	m.link("helm", helm)
 
 	scripts, err := manual.Scripts(helmPage, "## Steps")
 	j.Expect(err).NotTo(HaveOccurred())
@@ -65,49 +54,6 @@ func newChartMove(j *journey, values string) *chartMove {
 	m.run(install)
 	m.recordPods()
 	return m
-}
-
-// try runs a script as a terminal does, and answers its question with yes.
-func (m *chartMove) try(script string) (string, error) {
-	m.t.Helper()
-	kubectl, err := m.env.KubectlCommand(m.t.Context())
-	m.Expect(err).NotTo(HaveOccurred())
-	script = strings.NewReplacer("--namespace shop", "--namespace "+m.namespace, "prod.yaml", m.values).Replace(script)
-	shell := exec.CommandContext(m.t.Context(), "sh", "-c", manual.AsPasted(m.t.Context(), script))
-	shell.Dir = m.folder
-	shell.Env = append(kubectl.Environ(), "PATH="+filepath.Dir(m.folder)+":"+os.Getenv("PATH"), "HOME="+filepath.Dir(m.folder))
-	shell.Stdin = strings.NewReader("y\n")
-	output, err := shell.CombinedOutput()
-	m.t.Logf("$ %s\n%s", script, output)
-	return string(output), err
-}
-
-func (m *chartMove) run(script string) {
-	m.t.Helper()
-	m.Expect(m.try(script)).Error().NotTo(HaveOccurred())
-}
-
-func (m *chartMove) runAsShown(command manual.Command) {
-	m.t.Helper()
-	output, err := m.try(command.Script)
-	m.Expect(err).NotTo(HaveOccurred())
-	m.Expect(command.Missing(output)).To(BeEmpty(), command.Script)
-}
-
-// refuses expects a script to fail with a message, and returns its output.
-func (m *chartMove) refuses(script, message string) string {
-	m.t.Helper()
-	output, err := m.try(script)
-	m.Expect(err).To(HaveOccurred())
-	m.Expect(output).To(ContainSubstring(message))
-	return output
-}
-
-func (m *chartMove) edit(file string, change func(string) string) {
-	path := filepath.Join(m.folder, file)
-	content, err := os.ReadFile(path)
-	m.Expect(err).NotTo(HaveOccurred())
-	m.Expect(os.WriteFile(path, []byte(change(string(content))), 0o600)).To(Succeed())
 }
 
 // identities returns the UIDs of the objects that no step may replace. A replaced pod would show as a further ReplicaSet or a new UID.
@@ -146,7 +92,7 @@ func (m *chartMove) prepareChart() {
 func (m *chartMove) writePolicy() {
 	policy, err := manual.Manifest(helmPage, "## Steps")
 	m.Expect(err).NotTo(HaveOccurred())
-	m.Expect(os.WriteFile(filepath.Join(m.folder, "policy.yaml"), []byte(policy), 0o600)).To(Succeed())
+	m.write("policy.yaml", policy)
 }
 
 // handOver follows the steps up to the upgrade that creates the Applications.
