@@ -72,6 +72,16 @@ var _ = Describe("If a server-side apply has claimed an empty map of labels or a
 		Entry("adopt", "adopt", "web", "--yes"),
 	)
 
+	It("a repeated import takes the fields of an adopted object back, without a second consent", func(ctx SpecContext) {
+		applyEveryKind(ctx, "kubectl", ", annotations: {}")
+		succeeds(ctx, "import", "web", "--adopt", "--yes")
+		applyEveryKind(ctx, "kubectl", ", annotations: {}")
+
+		repeated := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(repeated.code).To(BeZero(), repeated.stderr)
+		Expect(repeated.stderr).To(And(ContainSubstring("Take the fields from kubectl"), Not(ContainSubstring("Annotate"))))
+	})
+
 	It("an import still stops at a value that differs", func(ctx SpecContext) {
 		applyEveryKind(ctx, "kubectl", ", labels: {}")
 		edited := strings.Replace(fmt.Sprintf(workload, ""), "image: a:1", "image: a:2", 1)

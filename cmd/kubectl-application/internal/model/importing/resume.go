@@ -93,10 +93,13 @@ func hasConsent(child *children.Child) bool {
 
 // resumeChild adds the remaining steps for one child of the stored Application.
 func (p *Plan) resumeChild(ctx context.Context, child *children.Child) error {
-	switch {
-	case child.Live == nil:
+	if child.Live == nil {
 		return nil
-	case !takeover.IsAdopted(child) && !hasConsent(child), !takeover.EmptyMaps(child.Live).Empty():
+	}
+	// The step that gives the consent also drops the claims on empty maps.
+	needsConsentStep := !hasConsent(child) || !takeover.EmptyMaps(child.Live).Empty()
+	switch {
+	case !takeover.IsAdopted(child) && needsConsentStep:
 		return p.preview(ctx, p.Application, child.Object)
 	case child.SkipReason() != "":
 		p.refuse(child)
