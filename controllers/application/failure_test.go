@@ -41,6 +41,7 @@ func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 			(&outcome.Result{Kind: v1alpha1.Kind}).Fail(fixture.DeniedByRBAC())); err != nil {
 			t.Fatalf("returned %v", err)
 		}
+		app.ResourceVersion = s.appVersion
 		app.Status = fixture.AsStored(t, s.status)
 		app.Status.Phase = v1alpha1.PhaseRunning
 		return app.Status

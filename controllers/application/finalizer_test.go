@@ -153,7 +153,7 @@ func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 func TestPersistentLostRaceBecomesError(t *testing.T) {
 	notFound := fixture.StatusError(404, metav1.StatusReasonNotFound, "no such page")
 	for name, c := range map[string]struct {
-		app           *v1alpha1.Application // an apply of the finalizer gives it a new resourceVersion each time
+		app           *v1alpha1.Application
 		request       string
 		response      error
 		quietAttempts int // before the error is returned
@@ -169,26 +169,43 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 			quietAttempts: 2,
 			wantMessage:   "the API server responded with 404",
 		},
+		"the removal of the finalizer gets a 409": {
+			app:           appWithNeedlessFinalizer(),
+			request:       "patch Application",
+			response:      fixture.StaleVersion(),
+			quietAttempts: 2,
+			wantMessage:   "the API server responded with 409",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			s.store(c.app)
 			s.fails[c.request] = c.response
 
-			for attempt := 1; attempt <= 5; attempt++ {
-				t.Logf("attempt %d", attempt)
+			for range c.quietAttempts {
 				for range 3 { // events do not count as further failures
-					if attempt <= c.quietAttempts {
-						reconcileExpectingRetry(t, r)
-					} else {
-						reconcileExpectingError(t, r, c.response.Error())
-					}
+					reconcileExpectingRetry(t, r)
 				}
 				s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 			}
+			reconcileExpectingError(t, r, c.response.Error())
 			expectContains(t, "message", s.status.Message, c.wantMessage)
+
+			// A stored status is a new version, at which the count of lost races starts again.
+			if c.wantMessage == "" {
+				s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
+				reconcileExpectingError(t, r, c.response.Error())
+			}
 		})
 	}
+}
+
+// appWithNeedlessFinalizer returns an Application whose finalizer a patch has added under an earlier policy.
+func appWithNeedlessFinalizer() *v1alpha1.Application {
+	app := fixture.App()
+	app.Finalizers = []string{v1alpha1.Finalizer}
+	app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, byUpdate, finalizerField)}
+	return app
 }
 
 // However often the finalizer was rejected, the children are applied as soon as it is accepted.

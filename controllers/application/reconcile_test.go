@@ -158,7 +158,6 @@ func TestUnrelatedWatchEventDoesNotRetryRejectedWriteEarly(t *testing.T) {
 	s.fails["apply Deployment"] = fixture.Invalid()
 	firstDelay := reconcileExpectingRetry(t, r)
 
-	s.cached["Application"].SetResourceVersion("5000") // the event for the status write
 	s.requests = nil
 	s.fails["stored Application"] = errors.New("unexpected read of the Application during the back-off")
 	for range 3 {

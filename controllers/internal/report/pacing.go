@@ -26,6 +26,9 @@ func (m *Memory) UntilProgress(now time.Time) time.Duration {
 	return max(written.Add(progressInterval).Sub(now), 0)
 }
 
+// RecordOutdated makes the status wait until the given time, or until the cache has replaced an outdated version of the Application.
+func (m *Memory) RecordOutdated(version string, until time.Time) { m.outdated.Record(version, until) }
+
 // postponeProgress returns a *pace.ThrottledError if a status differs from the stored one only in its progress, and the last
 // write is too recent. The error schedules the reconcile that writes the latest counts. A write that restores the operator's
 // ownership of the status is not postponed.

@@ -25,12 +25,18 @@ func (r *Reporter) reclaimStatus(ctx context.Context, app *v1alpha1.Application,
 	if patch == nil || err != nil {
 		return err
 	}
+	if err := mem.outdated.Postpone(app.ResourceVersion, r.Clock.Now()); err != nil {
+		return err
+	}
 	if err := mem.Budget.Spend(pace.Required, r.Clock.Now()); err != nil {
 		return err
 	}
 	patched := app.DeepCopy()
 	//nolint:forbidigo // managedFields cannot be changed by an apply
 	err = r.Client.Patch(ctx, patched, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(v1alpha1.FieldManagerStatus))
+	if patched.ResourceVersion != app.ResourceVersion || outcome.IsStaleVersion(err) {
+		mem.outdated.Record(app.ResourceVersion, r.Clock.Now().Add(r.MaxCacheWait))
+	}
 	if err != nil {
 		return fmt.Errorf("reclaiming the status of the Application: %w", err)
 	}
