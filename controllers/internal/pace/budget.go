@@ -8,6 +8,10 @@ import (
 	"golang.org/x/time/rate"
 )
 
+// ProgressInterval is the minimum time between a status write and the next one that only reports progress. A rollout
+// changes its counts many times, and the API server sends each version of the status to every watcher.
+const ProgressInterval = 10 * time.Second
+
 // WriteBudget bounds the writes for one Application between two changes of its spec.
 type WriteBudget struct {
 	// Burst is the number of writes that are sent without delay.

@@ -12,10 +12,6 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status"
 )
 
-// progressInterval is the minimum time between a status write and the next one that only reports progress. A rollout
-// changes its counts many times, and the API server sends each version of the status to every watcher.
-const progressInterval = 10 * time.Second
-
 // UntilProgress returns how long new counts have to wait for their write. Unlike the rest of Memory, it is safe for
 // concurrent use.
 func (m *Memory) UntilProgress(now time.Time) time.Duration {
@@ -23,7 +19,7 @@ func (m *Memory) UntilProgress(now time.Time) time.Duration {
 	if written == nil {
 		return 0
 	}
-	return max(written.Add(progressInterval).Sub(now), 0)
+	return max(written.Add(pace.ProgressInterval).Sub(now), 0)
 }
 
 // RecordOutdated makes the status wait until the given time, or until the cache has replaced an outdated version of the Application.
