@@ -9,11 +9,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
-// A revision has crashed if one of these holds. The other files only collect the facts, and choose when to list the pods.
+// A revision has crashed if one of these holds:
 //
-//	most pods have been unready for maxUnready, after they were ready            showsCrash
-//	a container has restarted twice, and not only while its pod started          showsCrash
-//	most pods have lost their readiness, more often than there are replicas      isCrash
+//   - Most pods have been unready for maxUnready, after they were ready.
+//   - A container has restarted twice, and its pod has lost its readiness, or is ready after a drop of the available pods.
+//   - A container has restarted twice, its pod has never been ready, and most pods are unready.
+//   - Most pods have lost their readiness, and the losses outnumber the replicas.
+//
+// sample.most defines "most". The crash counts only against a revision that has just rolled out: see history.History.Markable.
 
 // maxUnready is how long most pods of a new revision may be unready, after they were ready, before it counts as crashed.
 // Like the other limits for a crash, it is lower than that of kubectl application wait, so that the mark precedes a rollback.
