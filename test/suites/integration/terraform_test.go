@@ -42,7 +42,7 @@ func parseApplication(manifest []byte) *unstructured.Unstructured {
 var _ = Describe("Terraform's kubernetes_manifest resource", func() {
 	It("can plan the Applications that were converted from well-known workloads", func(ctx SpecContext) {
 		spec := specSchema(ctx)
-		files, err := filepath.Glob("../../../cmd/kubectl-application/internal/model/conversion/testdata/*.yaml")
+		files, err := filepath.Glob("../../../cmd/kubectl-application/internal/model/migrate/conversion/testdata/*.yaml")
 		Expect(err).NotTo(HaveOccurred())
 		planned := 0
 		for _, file := range files {

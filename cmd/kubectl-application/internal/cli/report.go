@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
 // ReportOptions holds the flags of the read-only commands that show one Application or many, once or after each change.
@@ -26,12 +26,12 @@ type ReportOptions struct {
 
 	Redact bool
 	watch  bool
-	kinds  state.Kinds
+	kinds  snapshot.Kinds
 }
 
 // Read reads one Application, and makes --watch cover its children.
-func (o *ReportOptions) Read(ctx context.Context, c *kube.Client, name string) (*state.State, error) {
-	s, err := state.Read(ctx, c, name)
+func (o *ReportOptions) Read(ctx context.Context, c *kube.Client, name string) (*snapshot.State, error) {
+	s, err := snapshot.Read(ctx, c, name)
 	if err != nil {
 		return nil, err
 	}
@@ -40,17 +40,17 @@ func (o *ReportOptions) Read(ctx context.Context, c *kube.Client, name string) (
 }
 
 // Each visits the Applications that the command line selects one at a time, and makes --watch cover their children.
-func (o *ReportOptions) Each(ctx context.Context, c *kube.Client, args []string, visit func(*state.State)) error {
-	return state.EachSelected(ctx, c, args, o.Scope, o.watching(visit))
+func (o *ReportOptions) Each(ctx context.Context, c *kube.Client, args []string, visit func(*snapshot.State)) error {
+	return snapshot.EachSelected(ctx, c, args, o.Scope, o.watching(visit))
 }
 
 // EachWithBudgets is like Each for the whole scope, and also sets the Budgets of each state.
-func (o *ReportOptions) EachWithBudgets(ctx context.Context, c *kube.Client, visit func(*state.State)) error {
-	return state.EachWithBudgets(ctx, c, o.Scope, o.watching(visit))
+func (o *ReportOptions) EachWithBudgets(ctx context.Context, c *kube.Client, visit func(*snapshot.State)) error {
+	return snapshot.EachWithBudgets(ctx, c, o.Scope, o.watching(visit))
 }
 
-func (o *ReportOptions) watching(visit func(*state.State)) func(*state.State) {
-	return func(s *state.State) {
+func (o *ReportOptions) watching(visit func(*snapshot.State)) func(*snapshot.State) {
+	return func(s *snapshot.State) {
 		o.kinds.Add(s)
 		visit(s)
 	}

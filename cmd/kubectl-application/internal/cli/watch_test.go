@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
 func TestWatchPrintsOnlyChangedOutput(t *testing.T) {
@@ -28,7 +28,7 @@ func TestWatchPrintsOnlyChangedOutput(t *testing.T) {
 			},
 		})}
 		shown := 0
-		err := f.Watch(ctx, c, (&state.Kinds{}).List, "---\n", func() error {
+		err := f.Watch(ctx, c, (&snapshot.Kinds{}).List, "---\n", func() error {
 			shown++
 			fmt.Fprintf(f.Out, "a: %d\n", shown/4)
 			fmt.Fprintln(f.ErrOut, "No conflicts.")

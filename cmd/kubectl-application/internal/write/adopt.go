@@ -20,10 +20,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -47,10 +47,10 @@ func (w *Writer) Adopt(ctx context.Context, application *unstructured.Unstructur
 }
 
 // AdoptRestored is like Adopt, but first ends the operator's wait for Velero if the plan says so.
-func (w *Writer) AdoptRestored(ctx context.Context, application *unstructured.Unstructured, plan *takeover.Restored, deadline time.Time) error {
+func (w *Writer) AdoptRestored(ctx context.Context, application *unstructured.Unstructured, plan *adopt.Restored, deadline time.Time) error {
 	if plan.EndsWait {
 		body := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{%q:null}}}`, application.GetUID(), together.RestoreLabel)
-		err := w.sender.Patch(ctx, application.DeepCopy(), client.RawPatch(types.MergePatchType, body), client.FieldOwner(tools.AdoptionManager))
+		err := w.sender.Patch(ctx, application.DeepCopy(), client.RawPatch(types.MergePatchType, body), client.FieldOwner(deploytools.AdoptionManager))
 		if kube.IsRejection(err) {
 			// The label delays only missing children, so a user who may not edit the Application can still adopt the others.
 			w.Println(fmt.Sprintf("%s: the label %s stays: %v", application.GetName(), together.RestoreLabel, err))
@@ -87,7 +87,7 @@ func (w *Writer) adopt(ctx context.Context, application *unstructured.Unstructur
 
 // takeOver drops the former owners' claims on a child.
 func (w *Writer) takeOver(ctx context.Context, child *children.Child) error {
-	defaulted, err := takeover.WithDefaults(ctx, w.client, child)
+	defaulted, err := adopt.WithDefaults(ctx, w.client, child)
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (w *Writer) takeOver(ctx context.Context, child *children.Child) error {
 		}
 		current := *child
 		current.Live = live
-		plan := takeover.Plan(&current, defaulted)
+		plan := adopt.Plan(&current, defaulted)
 		if len(plan.From) == 0 {
 			return nil, nil
 		}
@@ -106,7 +106,7 @@ func (w *Writer) takeOver(ctx context.Context, child *children.Child) error {
 		note := fmt.Sprintf("took the adopted fields of %s %s from %s", live.GetKind(), live.GetName(), words.Managers(plan.From))
 		return &patch{
 			live: live, managedFields: entries,
-			event: &event{regarding: child.App, action: "Adopt", reason: claims.VerbTake.Reason, note: note, isOptional: true},
+			event: &event{regarding: child.App, action: "Adopt", reason: reassign.VerbTake.Reason, note: note, isOptional: true},
 		}, err
 	})
 }
@@ -120,7 +120,7 @@ func (w *Writer) Create(
 		if err != nil {
 			return nil, err
 		}
-		if !takeover.SameSpec(application, live, annotated) {
+		if !adopt.SameSpec(application, live, annotated) {
 			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created",
 				live.GetKind(), live.GetName())
 		}
@@ -131,7 +131,7 @@ func (w *Writer) Create(
 
 // dropEmptyMaps removes the claims on an empty map of labels or annotations, with which the applies of an adoption would conflict.
 func (w *Writer) dropEmptyMaps(ctx context.Context, object *unstructured.Unstructured) error {
-	if takeover.EmptyMaps(object).Empty() {
+	if adopt.EmptyMaps(object).Empty() {
 		return nil
 	}
 	return w.rewrite(ctx, object, func(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
@@ -139,7 +139,7 @@ func (w *Writer) dropEmptyMaps(ctx context.Context, object *unstructured.Unstruc
 		if err != nil {
 			return nil, err
 		}
-		rewrite.Drop(takeover.EmptyMaps(live), func(managedfields.Manager) bool { return true })
+		rewrite.Drop(adopt.EmptyMaps(live), func(managedfields.Manager) bool { return true })
 		return rewrite, nil
 	})
 }
@@ -159,7 +159,7 @@ func (w *Writer) annotate(ctx context.Context, live *unstructured.Unstructured, 
 		return nil, err
 	}
 	annotated := live.DeepCopy()
-	return annotated, w.sender.Patch(ctx, annotated, client.RawPatch(types.MergePatchType, body), client.FieldOwner(tools.AdoptionManager))
+	return annotated, w.sender.Patch(ctx, annotated, client.RawPatch(types.MergePatchType, body), client.FieldOwner(deploytools.AdoptionManager))
 }
 
 // await waits until the Application controls all its desired children, and returns them. It polls, because a watch
@@ -172,15 +172,15 @@ func await(ctx context.Context, c *kube.Client, application *unstructured.Unstru
 		} else if !apierrors.IsForbidden(err) {
 			return nil, err
 		}
-		all, err := takeover.Children(ctx, c, application)
+		all, err := adopt.Children(ctx, c, application)
 		if err != nil {
 			return nil, err
 		}
-		n := slices.IndexFunc(all, func(child *children.Child) bool { return !takeover.IsAdopted(child) })
+		n := slices.IndexFunc(all, func(child *children.Child) bool { return !child.IsAdopted() })
 		if n < 0 {
 			return all, nil
 		}
-		if err := takeover.WhyPending(all[n], !time.Now().Before(deadline)); err != nil {
+		if err := adopt.WhyPending(all[n], !time.Now().Before(deadline)); err != nil {
 			return nil, &PendingError{err}
 		}
 		select {

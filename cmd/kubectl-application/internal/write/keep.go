@@ -9,12 +9,12 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 )
 
 // finishKeep moves the claims on kept fields. The keep command succeeds without that, so a failure is only a warning,
 // and the view prints the remaining step.
-func (c *Claims) finishKeep(ctx context.Context, plan *claims.Plan, change *claims.Change) error {
+func (c *Reassigner) finishKeep(ctx context.Context, plan *reassign.Plan, change *reassign.Change) error {
 	err := c.moveKeptClaims(ctx, plan, change)
 	if err == nil || ctx.Err() != nil {
 		return err
@@ -24,7 +24,7 @@ func (c *Claims) finishKeep(ctx context.Context, plan *claims.Plan, change *clai
 	return nil
 }
 
-func (c *Claims) moveKeptClaims(ctx context.Context, plan *claims.Plan, change *claims.Change) error {
+func (c *Reassigner) moveKeptClaims(ctx context.Context, plan *reassign.Plan, change *reassign.Change) error {
 	w, replan := c.writer, c.replanner(plan, change)
 	if w.options.IsDryRun() {
 		return w.send(ctx, patchOf(change), replan)

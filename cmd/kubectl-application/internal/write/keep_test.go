@@ -17,12 +17,12 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
@@ -31,7 +31,7 @@ import (
 // each patch of the spec.
 func applicationOnServer(
 	t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error,
-) (*state.State, *kube.Client, *fieldserver.Server) {
+) (*snapshot.State, *kube.Client, *fieldserver.Server) {
 	t.Helper()
 	server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
 	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: ours}}"); err != nil {
@@ -76,7 +76,7 @@ func applicationOnServer(
 		t.Fatal(err)
 	}
 	live.SetResourceVersion("1")
-	return &state.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
+	return &snapshot.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
 }
 
 // TestKeepCommandReportsAConflictIfTheServerDropsTheChange imitates a policy or an older CustomResourceDefinition,
@@ -88,7 +88,7 @@ func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 		}
 		return nil
 	})
-	changes, err := claims.KeepAll(t.Context(), c, s, childtest.Select(childtest.Image), false)
+	changes, err := reassign.KeepAll(t.Context(), c, s, childtest.Select(childtest.Image), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,7 +99,7 @@ func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	if len(change.Kept.Unresolved) != 1 {
 		t.Errorf("got the unresolved fields %v, want exactly one", change.Kept.Unresolved)
 	}
-	plan := &claims.Plan{Changes: changes}
+	plan := &reassign.Plan{Changes: changes}
 	if !plan.LeavesConflicts() {
 		t.Error("LeavesConflicts() = false, want true")
 	}
@@ -113,7 +113,7 @@ func TestInterruptedKeepCommandStillGivesFieldsBack(t *testing.T) {
 		interrupt()
 		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })
 	})
-	change, err := claims.Keep(s, childtest.Select(childtest.Image), spec.KeepOptions{})
+	change, err := reassign.Keep(s, childtest.Select(childtest.Image), keep.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

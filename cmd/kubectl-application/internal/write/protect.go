@@ -13,16 +13,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
 // Protect puts the keep annotations of deployment tools on live objects, and takes objects out of kubectl's ApplySet. It
 // sends nothing for an object that has the annotations from an earlier run.
-func (w *Writer) Protect(ctx context.Context, protections []tools.Protection, inApplySet []*unstructured.Unstructured) error {
+func (w *Writer) Protect(ctx context.Context, protections []deploytools.Protection, inApplySet []*unstructured.Unstructured) error {
 	for _, object := range inApplySet {
 		if err := w.leaveApplySet(ctx, object); err != nil {
-			return fmt.Errorf("removing the label %s from %s: %w", tools.ApplySetLabel, nameOf(object), err)
+			return fmt.Errorf("removing the label %s from %s: %w", deploytools.ApplySetLabel, nameOf(object), err)
 		}
 	}
 	var objects []*unstructured.Unstructured
@@ -32,7 +32,7 @@ func (w *Writer) Protect(ctx context.Context, protections []tools.Protection, in
 		}
 	}
 	for _, object := range objects {
-		own := slices.DeleteFunc(slices.Clone(protections), func(p tools.Protection) bool { return p.Object != object || p.InSpec })
+		own := slices.DeleteFunc(slices.Clone(protections), func(p deploytools.Protection) bool { return p.Object != object || p.InSpec })
 		if err := w.protect(ctx, object, own); err != nil {
 			return fmt.Errorf("protecting %s from deletion by its deployment tool: %w", nameOf(object), err)
 		}
@@ -42,12 +42,12 @@ func (w *Writer) Protect(ctx context.Context, protections []tools.Protection, in
 
 // leaveApplySet removes the label of kubectl's ApplySet, whoever owns it. The patch fails if the object has a new UID.
 func (w *Writer) leaveApplySet(ctx context.Context, reviewed *unstructured.Unstructured) error {
-	body := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{%q:null}}}`, reviewed.GetUID(), tools.ApplySetLabel)
+	body := fmt.Appendf(nil, `{"metadata":{"uid":%q,"labels":{%q:null}}}`, reviewed.GetUID(), deploytools.ApplySetLabel)
 	response := reviewed.DeepCopy()
-	if err := w.sender.Patch(ctx, response, client.RawPatch(types.MergePatchType, body), client.FieldOwner(tools.AdoptionManager)); err != nil {
+	if err := w.sender.Patch(ctx, response, client.RawPatch(types.MergePatchType, body), client.FieldOwner(deploytools.AdoptionManager)); err != nil {
 		return err
 	}
-	if tools.IsInApplySet(response) {
+	if deploytools.IsInApplySet(response) {
 		return errors.New("the API server keeps the label: check the cluster's mutating webhooks and policies")
 	}
 	return nil
@@ -55,7 +55,7 @@ func (w *Writer) leaveApplySet(ctx context.Context, reviewed *unstructured.Unstr
 
 // protect applies the annotations of one object together, because an apply removes its manager's other fields. An
 // apply, unlike a patch, also makes its manager an owner of a value that is already there.
-func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructured, protections []tools.Protection) error {
+func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructured, protections []deploytools.Protection) error {
 	live, err := w.reread(ctx, reviewed)
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 	if live.GetUID() != reviewed.GetUID() {
 		return fmt.Errorf("%s was re-created after the preview: repeat the command", nameOf(live))
 	}
-	if w.options.IsDryRun() && !takeover.EmptyMaps(live).Empty() {
+	if w.options.IsDryRun() && !adopt.EmptyMaps(live).Empty() {
 		return nil // a dry run cannot drop those claims, so its apply would conflict
 	}
 	if err := w.dropEmptyMaps(ctx, live); err != nil {
@@ -87,7 +87,7 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 	applied.SetName(live.GetName())
 	applied.SetUID(live.GetUID()) // so that the apply cannot create the object
 	applied.SetAnnotations(annotations)
-	if err := w.sender.Apply(ctx, wire.NewConfiguration(applied, applied), client.FieldOwner(tools.AdoptionManager)); err != nil {
+	if err := w.sender.Apply(ctx, wire.NewConfiguration(applied, applied), client.FieldOwner(deploytools.AdoptionManager)); err != nil {
 		return err
 	}
 	return checkAnnotations(applied, annotations)
@@ -95,7 +95,7 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 
 // replaceAnnotation changes the value of an existing annotation, unless another client changes it first. An apply
 // would conflict with the annotation's owner.
-func (w *Writer) replaceAnnotation(ctx context.Context, p tools.Protection) error {
+func (w *Writer) replaceAnnotation(ctx context.Context, p deploytools.Protection) error {
 	current, _ := p.Current()
 	path := "/metadata/annotations/" + strings.ReplaceAll(p.Key(), "/", "~1")
 	body, err := json.Marshal([]map[string]string{
@@ -107,7 +107,7 @@ func (w *Writer) replaceAnnotation(ctx context.Context, p tools.Protection) erro
 		return err
 	}
 	response := p.Object.DeepCopy()
-	if err := w.sender.Patch(ctx, response, client.RawPatch(types.JSONPatchType, body), client.FieldOwner(tools.AdoptionManager)); err != nil {
+	if err := w.sender.Patch(ctx, response, client.RawPatch(types.JSONPatchType, body), client.FieldOwner(deploytools.AdoptionManager)); err != nil {
 		return err
 	}
 	return checkAnnotations(response, map[string]string{p.Key(): p.Value()})

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/rollback"
 )
 
 // Rollback drops the one-time claims that would block a rollback, and restores the spec. It reports whether these claims are gone.

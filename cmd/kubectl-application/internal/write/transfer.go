@@ -5,19 +5,19 @@ import (
 	"errors"
 	"fmt"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // TransferJob returns the job for a previewed transfer. If the object has changed since, the job calls replan, and
 // continues only if the new transfer is the same.
-func (w *Writer) TransferJob(previewed *claims.Transfer, replan func(context.Context) (*claims.Transfer, error)) *Job {
+func (w *Writer) TransferJob(previewed *reassign.Transfer, replan func(context.Context) (*reassign.Transfer, error)) *Job {
 	job := &Job{Name: w.client.Reference(previewed.Live)}
 	if previewed.ManagedFields == nil {
 		return job
 	}
 	count := words.Count(len(previewed.Fields()), "field")
-	patchOf := func(t *claims.Transfer) *patch {
+	patchOf := func(t *reassign.Transfer) *patch {
 		// The note counts the fields, because their paths would reveal the keys of a Secret.
 		note := fmt.Sprintf("transferred %s of %s %s from %q to %q", count, t.Live.GetKind(), t.Live.GetName(), t.From, t.To.Name)
 		return &patch{

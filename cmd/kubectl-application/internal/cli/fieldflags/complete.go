@@ -9,11 +9,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 )
 
 // objects returns the object in --object, or else all children.
@@ -29,7 +29,7 @@ func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []st
 	if len(args) == 0 {
 		return nil, nil
 	}
-	s, err := state.Read(ctx, c, args[0])
+	s, err := snapshot.Read(ctx, c, args[0])
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (f *Flags) CompleteManagers() cobra.CompletionFunc {
 	all := suggest.Managers(f.factory, f.objects)
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 		names, directive := all(cmd, args, toComplete)
-		return slices.DeleteFunc(names, func(name string) bool { return claims.IsOperator(managedfields.Applier(name)) }), directive
+		return slices.DeleteFunc(names, func(name string) bool { return reassign.IsOperator(managedfields.Applier(name)) }), directive
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/kustomize"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/kustomize"
 )
 
 func build(directory string, source filesys.FileSystem) ([]Object, error) {

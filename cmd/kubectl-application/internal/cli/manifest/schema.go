@@ -8,7 +8,7 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/crd"
 )
 
 //go:embed zz_generated.crd.yaml

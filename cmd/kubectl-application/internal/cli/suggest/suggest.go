@@ -10,9 +10,9 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 
 // Fields completes the field paths of the objects that the first argument names. For TYPE/NAME, that is one object. For
@@ -59,7 +59,7 @@ func read(ctx context.Context, c *kube.Client, arg string, selected []appobject.
 		object, err := c.Read(ctx, reference)
 		return []*unstructured.Unstructured{object}, err
 	}
-	s, err := state.Read(ctx, c, arg)
+	s, err := snapshot.Read(ctx, c, arg)
 	if err != nil {
 		return nil, err
 	}

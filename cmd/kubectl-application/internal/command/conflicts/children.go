@@ -15,18 +15,18 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fileconflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 )
 
 // predictChildren adds the conflicts that the operator would meet after the apply of an Application, and returns the outcomes
 // of its children. It does nothing for other kinds. The forecast is nil if the Application does not exist yet.
 func (o *options) predictChildren(
-	ctx context.Context, c *kube.Client, p *conflicts.Prediction, object manifest.Object, f *toolapply.Forecast,
+	ctx context.Context, c *kube.Client, p *fileconflicts.Prediction, object manifest.Object, f *toolapply.Forecast,
 ) ([]*operatorapply.Outcome, error) {
 	if object.GroupVersionKind() != v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind) {
 		return nil, nil
@@ -74,7 +74,7 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 	if err != nil {
 		return nil, err
 	}
-	readChild := state.NewChildReader(c, app, next)
+	readChild := snapshot.NewChildReader(c, app, next)
 	for _, id := range children.Objects {
 		child, err := readChild(ctx, id)
 		if err != nil {
@@ -128,7 +128,7 @@ func dropKnownYields(outcome *operatorapply.Outcome, current *unstructured.Unstr
 // fail if the namespace is new too.
 func mayHaveChildren(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(children.Objects, func(child appobject.ID) bool {
-		live, err := appobject.Read(ctx, c, application, child)
+		live, err := snapshot.ReadObject(ctx, c, application, child)
 		if err != nil {
 			return !apierrors.IsNotFound(err) && !kube.IsAbsentKind(err)
 		}

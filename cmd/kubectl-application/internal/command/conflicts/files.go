@@ -12,8 +12,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fileconflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
@@ -52,13 +53,13 @@ func (o *options) showPrediction(ctx context.Context, c *kube.Client) error {
 }
 
 // predict returns no prediction if a value of --ignore-field is wrong.
-func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifest.Object) (prediction *conflicts.Prediction, failed error) {
+func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifest.Object) (prediction *fileconflicts.Prediction, failed error) {
 	objects = slices.DeleteFunc(objects, func(object manifest.Object) bool { return o.request.Tool.IsHook(object.Unstructured) })
 	manifests := make([]*unstructured.Unstructured, 0, len(objects))
 	for _, object := range objects {
 		manifests = append(manifests, object.Unstructured)
 	}
-	prediction = &conflicts.Prediction{}
+	prediction = &fileconflicts.Prediction{}
 	results := o.request.Predict(ctx, c, manifests)
 	for _, text := range o.ignored {
 		if err := ignore(c, prediction, text, manifests, results); err != nil {
@@ -72,7 +73,7 @@ func (o *options) predict(ctx context.Context, c *kube.Client, objects []manifes
 		} else {
 			failed = errors.Join(failed, fmt.Errorf("%s: %s: %w", object.Origin, object, err))
 		}
-		prediction.NotCompared = append(prediction.NotCompared, conflicts.NotCompared{
+		prediction.NotCompared = append(prediction.NotCompared, fileconflicts.NotCompared{
 			APIVersion: object.GetAPIVersion(), Kind: object.GetKind(), Namespace: object.GetNamespace(), Name: object.GetName(),
 			Reason: reason, Message: err.Error(),
 		})

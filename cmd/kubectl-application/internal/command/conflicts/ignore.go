@@ -9,16 +9,16 @@ import (
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fileconflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 )
 
 const ignoreFieldFlag = "ignore-field"
 
 // ignore moves the problems that one value of --ignore-field names from the results to the prediction's ignored fields.
 // It fails if none of the manifests can have that field.
-func ignore(c *kube.Client, p *conflicts.Prediction, text string, manifests []*unstructured.Unstructured, results []toolapply.Result) error {
-	rule, err := conflicts.ParseIgnoreRule(text)
+func ignore(c *kube.Client, p *fileconflicts.Prediction, text string, manifests []*unstructured.Unstructured, results []toolapply.Result) error {
+	rule, err := fileconflicts.ParseIgnoreRule(text)
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 

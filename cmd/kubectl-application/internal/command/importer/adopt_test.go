@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/importing"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/crd"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/importing"
 )
 
 // sources reads the Deployments that the command line selects. The client is nil for files without a dry run.

@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/importing"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -79,7 +79,7 @@ func (b *batch) printWarnings(p *plan) {
 	// warn about those tools. The live objects have them.
 	if !b.adopt && len(b.input.Names()) > 0 {
 		for _, live := range p.Live {
-			for _, warning := range tools.Warnings(live) {
+			for _, warning := range deploytools.Warnings(live) {
 				b.screen.Text(warning)
 			}
 		}

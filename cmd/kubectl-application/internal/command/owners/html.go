@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 
@@ -40,19 +40,19 @@ func (o *options) writePage(ctx context.Context, subjects []*owners.Subject) err
 
 // stateOf loads the state of the subject's Application from the cluster. With --filename, it builds the state from the
 // subjects instead.
-func (o *options) stateOf(ctx context.Context, s *owners.Subject, subjects []*owners.Subject) (*state.State, error) {
+func (o *options) stateOf(ctx context.Context, s *owners.Subject, subjects []*owners.Subject) (*snapshot.State, error) {
 	if len(o.input.Names()) > 0 {
 		objects := make([]*unstructured.Unstructured, 0, len(subjects))
 		for _, other := range subjects {
 			objects = append(objects, other.Object)
 		}
-		return state.FromObjects(s.Object, objects)
+		return snapshot.FromObjects(s.Object, objects)
 	}
 	c, err := o.factory.Client()
 	if err != nil {
 		return nil, err
 	}
-	found, err := state.Read(ctx, c, s.Application.Name)
+	found, err := snapshot.Read(ctx, c, s.Application.Name)
 	if err != nil {
 		return nil, err
 	}

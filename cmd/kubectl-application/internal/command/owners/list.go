@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/ownersview"
 )
 

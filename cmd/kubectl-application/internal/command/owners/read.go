@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 )
 
 func (o *options) readFiles() ([]*owners.Subject, error) {

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
@@ -29,21 +29,21 @@ var errUnanswered = errors.New("nothing was changed, because not all questions w
 
 // plan returns the changes that the user has chosen. It is called again if an object has changed, but prompts only the
 // first time.
-func (d *decisions) plan(ctx context.Context, c *kube.Client, s *state.State) ([]*claims.Change, error) {
+func (d *decisions) plan(ctx context.Context, c *kube.Client, s *snapshot.State) ([]*reassign.Change, error) {
 	if d.keep == nil {
 		if err := d.ask(ctx, s); err != nil {
 			return nil, err
 		}
 	}
 	// The fields to take come first: while the other fields conflict, the operator applies nothing in between.
-	changes, err := claims.TakeAll(s, d.take)
+	changes, err := reassign.TakeAll(s, d.take)
 	if err != nil || len(d.keep.Fields) == 0 {
 		return changes, err
 	}
-	return claims.KeepAll(ctx, c, s, d.keep, false, changes...)
+	return reassign.KeepAll(ctx, c, s, d.keep, false, changes...)
 }
 
-func (d *decisions) ask(ctx context.Context, s *state.State) error {
+func (d *decisions) ask(ctx context.Context, s *snapshot.State) error {
 	conflicting, err := conflicts.Of(s)
 	if err != nil {
 		return err

@@ -11,8 +11,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 

@@ -14,8 +14,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
@@ -39,11 +39,11 @@ func (s *server) handler() http.Handler {
 		if s.scope.AllNamespaces {
 			scoped = scoped.In("")
 		}
-		s.respond(w, r, scoped, &state.Kinds{}, s.list)
+		s.respond(w, r, scoped, &snapshot.Kinds{}, s.list)
 	})
 	mux.HandleFunc("GET /{token}/{namespace}/{name}", func(w http.ResponseWriter, r *http.Request) {
 		scoped := s.client.In(r.PathValue("namespace"))
-		s.respond(w, r, scoped, &state.Kinds{Details: true}, func(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
+		s.respond(w, r, scoped, &snapshot.Kinds{Details: true}, func(ctx context.Context, kinds *snapshot.Kinds) (page.Page, error) {
 			return s.application(ctx, scoped, r.PathValue("name"), kinds)
 		})
 	})
@@ -70,11 +70,11 @@ func hostOf(r *http.Request) string {
 }
 
 // reader reads the content of a page, and adds the kinds of the shown objects to the set of watched kinds.
-type reader func(context.Context, *state.Kinds) (page.Page, error)
+type reader func(context.Context, *snapshot.Kinds) (page.Page, error)
 
 // respond checks the token and sends the page, or a stream of updates if the browser asks for server-sent events.
 // Changes to objects of the given kinds trigger the updates.
-func (s *server) respond(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
+func (s *server) respond(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *snapshot.Kinds, read reader) {
 	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
 		http.NotFound(w, r)
 		return
@@ -109,7 +109,7 @@ func codeOf(p page.Page, err error) int {
 
 // streamUpdates sends the page as a server-sent event whenever its content changes. While the cluster cannot be read,
 // it sends the last page with the error.
-func (s *server) streamUpdates(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
+func (s *server) streamUpdates(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *snapshot.Kinds, read reader) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	var last page.Page
 	var sent []byte
@@ -149,9 +149,9 @@ func (s *server) render(p page.Page, err error) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-func (s *server) list(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
+func (s *server) list(ctx context.Context, kinds *snapshot.Kinds) (page.Page, error) {
 	list := &status.List{Target: s.target, Redact: s.redact}
-	err := state.EachWithBudgets(ctx, s.client, s.scope, func(found *state.State) {
+	err := snapshot.EachWithBudgets(ctx, s.client, s.scope, func(found *snapshot.State) {
 		kinds.Add(found)
 		list.Add(found)
 	})
@@ -173,8 +173,8 @@ func (s *server) list(ctx context.Context, kinds *state.Kinds) (page.Page, error
 	return p, err
 }
 
-func (s *server) application(ctx context.Context, c *kube.Client, name string, kinds *state.Kinds) (page.Page, error) {
-	found, err := state.Read(ctx, c, name)
+func (s *server) application(ctx context.Context, c *kube.Client, name string, kinds *snapshot.Kinds) (page.Page, error) {
+	found, err := snapshot.Read(ctx, c, name)
 	if err != nil {
 		return page.Page{}, err
 	}

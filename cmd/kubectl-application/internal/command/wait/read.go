@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
 const (
@@ -22,7 +22,7 @@ const (
 
 // reading is the result of reading a target. Both fields are nil if the Application was deleted during the wait.
 type reading struct {
-	state *state.State
+	state *snapshot.State
 	err   error
 }
 
@@ -49,7 +49,7 @@ func readAll(ctx context.Context, targets []*target) map[*target]reading {
 
 // list returns the states of the targets of one namespace that lists can provide completely. The other targets must be
 // read one by one, for example because the user may get a kind but not list it.
-func list(ctx context.Context, targets []*target) (map[string]*state.State, error) {
+func list(ctx context.Context, targets []*target) (map[string]*snapshot.State, error) {
 	if len(targets) < listFrom {
 		return nil, nil
 	}
@@ -59,12 +59,12 @@ func list(ctx context.Context, targets []*target) (map[string]*state.State, erro
 	for _, t := range targets {
 		names.Insert(t.Name)
 	}
-	all, err := state.ListNamed(ctx, c, names)
+	all, err := snapshot.ListNamed(ctx, c, names)
 	if err != nil {
 		return nil, err
 	}
-	_ = state.ReadAllPods(ctx, c, all) // the states hold the errors
-	listed := map[string]*state.State{}
+	_ = snapshot.ReadAllPods(ctx, c, all) // the states hold the errors
+	listed := map[string]*snapshot.State{}
 	for _, s := range all {
 		// Without ReplicaSets, only a list by the Deployment's selector finds its pods.
 		needsOwnPodList := s.ReplicaSetsErr != nil && !apierrors.IsForbidden(s.PodsErr)
@@ -79,7 +79,7 @@ func list(ctx context.Context, targets []*target) (map[string]*state.State, erro
 func read(ctx context.Context, t *target) reading {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	s, err := state.Read(ctx, t.client, t.Name)
+	s, err := snapshot.Read(ctx, t.client, t.Name)
 	switch {
 	case t.tracker.UID != "" && apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse):
 		return reading{}

@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/rollback"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/wait"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rollbackview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
@@ -23,7 +23,7 @@ const writeTimeout = 35 * time.Second
 // rollBack rolls a failed release back if its own pods are the cause, and reports whether it did. The target then awaits
 // the old pods, with a fresh timeout. The plan is based on the judged state, so its patch fails if a newer release has
 // changed the generation since.
-func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v rollout.Verdict, now time.Time) bool {
+func (w *waiter) rollBack(ctx context.Context, t *target, s *snapshot.State, v wait.Verdict, now time.Time) bool {
 	if err := t.tracker.CheckRollback(s, v, now); err != nil {
 		t.NotRolledBack(err)
 		return false
@@ -57,13 +57,13 @@ func (w *waiter) rollBack(ctx context.Context, t *target, s *state.State, v roll
 	release.AllowUnreachable = true
 	release.RequirePods = false
 	release.Image, _, _ = unstructured.NestedString(restored.Object, "spec", "image")
-	t.Restoring, t.tracker = p.Revision(), &rollout.Tracker{Release: release, Start: time.Now(), Timeout: w.timeout}
+	t.Restoring, t.tracker = p.Revision(), &wait.Tracker{Release: release, Start: time.Now(), Timeout: w.timeout}
 	return true
 }
 
 // afterScaling returns the current state if only the spec's replicas have changed since s was read, and otherwise s. An autoscaler
 // can change them while a slow log is read, and a rollback that is planned for an earlier generation fails.
-func afterScaling(ctx context.Context, t *target, s *state.State) *state.State {
+func afterScaling(ctx context.Context, t *target, s *snapshot.State) *snapshot.State {
 	current := read(ctx, t)
 	if current.err != nil || current.state == nil || current.state.Deployment == nil {
 		return s
@@ -78,7 +78,7 @@ func afterScaling(ctx context.Context, t *target, s *state.State) *state.State {
 }
 
 // planRollback plans a rollback and prints its preview. It also returns the Application with the restored spec.
-func (w *waiter) planRollback(ctx context.Context, t *target, s *state.State) (*rollback.Plan, *unstructured.Unstructured, error) {
+func (w *waiter) planRollback(ctx context.Context, t *target, s *snapshot.State) (*rollback.Plan, *unstructured.Unstructured, error) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	// The output ends up in the log of a pipeline, so it must not show the values of variables.
@@ -90,7 +90,7 @@ func (w *waiter) planRollback(ctx context.Context, t *target, s *state.State) (*
 	case len(p.Steps) == 0:
 		return nil, nil, fmt.Errorf("revision %d has the same spec", p.Revision())
 	}
-	if err := rollout.CheckTarget(s, p.ReplicaSet); err != nil {
+	if err := wait.CheckTarget(s, p.ReplicaSet); err != nil {
 		return nil, nil, err
 	}
 	conflicts, err := p.Conflicts(true)

@@ -13,10 +13,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rolloutview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/wait"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/waitview"
 )
 
 // resync is the longest time between two reads. It covers failed reads and broken watches.
@@ -32,10 +32,10 @@ func watchedKinds() []schema.GroupVersionKind {
 
 // target is an Application whose release, or the rollback of it, is still awaited.
 type target struct {
-	*rolloutview.Progress
+	*waitview.Progress
 
 	client  *kube.Client
-	tracker *rollout.Tracker
+	tracker *wait.Tracker
 	// due is when the last verdict changes without a change in the cluster, if it does.
 	due time.Time
 }
@@ -44,7 +44,7 @@ type waiter struct {
 	*options
 	targets []*target
 	// total counts the targets that are finished.
-	total rolloutview.Total
+	total waitview.Total
 	// printed holds the keys of the warnings that were printed, so that none is repeated.
 	printed map[string]bool
 }
@@ -148,9 +148,9 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 	}
 	v, pods := t.tracker.Judge(r.state, now)
 	switch {
-	case v.Outcome == rollout.Succeeded && r.state.PodsErr != nil && !apierrors.IsForbidden(r.state.PodsErr):
+	case v.Outcome == wait.Succeeded && r.state.PodsErr != nil && !apierrors.IsForbidden(r.state.PodsErr):
 		return w.cannotRead(t, r.state.PodsErr, timedOut)
-	case v.Outcome == rollout.Succeeded:
+	case v.Outcome == wait.Succeeded:
 		t.Print(v, nil)
 		t.Warn(v.Warning)
 		warnOfRemovedFields(ctx, t, r.state)
@@ -158,11 +158,11 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		w.warnOfLeftovers(t, r.state)
 		w.succeeded(t, r.state, v)
 		return true
-	case v.Outcome == rollout.Pending && !timedOut:
+	case v.Outcome == wait.Pending && !timedOut:
 		t.Print(v, pods)
 		t.due = v.Due
 		return false
-	case v.Outcome == rollout.Pending:
+	case v.Outcome == wait.Pending:
 		v = v.TimedOut(w.timeout)
 	}
 	t.Failure(v, pods)
@@ -184,7 +184,7 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 }
 
 // warnOfRemovedPorts prints the references to container ports that a release has removed. The state may be nil.
-func warnOfRemovedPorts(ctx context.Context, t *target, s *state.State) {
+func warnOfRemovedPorts(ctx context.Context, t *target, s *snapshot.State) {
 	if s == nil {
 		return
 	}
@@ -196,7 +196,7 @@ func warnOfRemovedPorts(ctx context.Context, t *target, s *state.State) {
 	}
 }
 
-func (w *waiter) succeeded(t *target, s *state.State, v rollout.Verdict) {
+func (w *waiter) succeeded(t *target, s *snapshot.State, v wait.Verdict) {
 	if t.Restoring > 0 {
 		t.RolledBack(s.ServiceOutage())
 		w.total.RolledBack++
@@ -246,11 +246,11 @@ func (w *waiter) warn(readings map[*target]reading) {
 			w.factory.ErrScreen().Warnf("the spec of %s differs from the file at %s, so the result may be that of another release. "+
 				"Apply the file first, or pass --await-sync.", t, printable.Text(path))
 		}
-		if rollout.IsAvailableAtStart(s) && w.isNew("probe "+t.String()) {
+		if wait.IsAvailableAtStart(s) && w.isNew("probe "+t.String()) {
 			availableAtStart = append(availableAtStart, t.Namespace+"/"+t.Name)
 		}
 	}
-	rolloutview.WarnAvailableAtStart(w.factory.ErrScreen(), availableAtStart)
+	waitview.WarnAvailableAtStart(w.factory.ErrScreen(), availableAtStart)
 }
 
 func (w *waiter) isNew(key string) bool {

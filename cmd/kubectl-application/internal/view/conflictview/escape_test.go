@@ -10,8 +10,9 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts/conflictstest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts/conflictstest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fileconflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
@@ -136,13 +137,13 @@ func TestBlocksInATerminalAreEscaped(t *testing.T) {
 			Owners: []conflicts.Owner{{Manager: odd, Operation: "Update"}},
 		}
 		report := conflicts.Report{Conflicts: []conflicts.Conflict{c, {Name: "another"}}}
-		object := conflicts.ObjectPrediction{Problems: report.Conflicts, Summary: []string{odd}}
+		object := fileconflicts.ObjectPrediction{Problems: report.Conflicts, Summary: []string{odd}}
 		var out strings.Builder
 		p := &Printer{Out: &out, Format: Wide, Namespaces: true, Terminal: cli.Terminal{IsTerminal: true, Width: 80}}
 		if err := p.Print([]conflicts.Report{report, report}); err != nil {
 			t.Fatal(err)
 		}
-		if err := p.PrintPrediction(&conflicts.Prediction{Objects: []conflicts.ObjectPrediction{object}}); err != nil {
+		if err := p.PrintPrediction(&fileconflicts.Prediction{Objects: []fileconflicts.ObjectPrediction{object}}); err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(out.String(), odd) {

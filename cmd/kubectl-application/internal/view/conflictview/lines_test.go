@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 )
 
 func TestPredictionShowsEachDifferingLine(t *testing.T) {

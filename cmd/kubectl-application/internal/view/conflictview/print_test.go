@@ -10,10 +10,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts/conflictstest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts/conflictstest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/golden"
@@ -145,7 +145,7 @@ func FuzzFind(f *testing.F) {
 			FieldsV1:    metav1.NewFieldsV1(fields),
 		}))
 
-		found, err := conflicts.WithResolutions(shell.Target{Namespace: child.App.Namespace}, &state.State{
+		found, err := conflicts.WithResolutions(shell.Target{Namespace: child.App.Namespace}, &snapshot.State{
 			App:         child.App,
 			Application: conflictstest.Application(t, conflictstest.Spec),
 			Children:    []*children.Child{child},

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 )
 
 func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/portref"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/traffic"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
 )
 
 // warnOfMovedPort warns that the number which clients use changes, and prints how to keep it.
@@ -23,7 +23,7 @@ func warnOfMovedPort(b *strings.Builder, lead string, app *v1alpha1.Application,
 
 // warnOfRetargetedPort warns that the Service cannot reach the old and the new pods together, and prints how it can.
 func warnOfRetargetedPort(b *strings.Builder, lead string, app *v1alpha1.Application, port *operatorapply.ChangedPort) {
-	was, is := portref.Of(port.Before), portref.Of(port.After)
+	was, is := traffic.ReferenceOf(port.Before), traffic.ReferenceOf(port.After)
 	comment(b, "%s port %d of service/%s would change its targetPort from %s to %s. Neither reaches both the old and the new pods, "+
 		"so some requests are refused during the rollout, and again in a rollback.", lead, port.Before.Port, app.ServiceName(), was.Target.String(), is.Target.String())
 	switch {

@@ -8,8 +8,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/operatorapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
 )
 
 // WarnOfSideEffects prints a warning for each side effect of the changes to an Application's children. isSupported reports

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 

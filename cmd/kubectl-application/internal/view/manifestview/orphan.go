@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 

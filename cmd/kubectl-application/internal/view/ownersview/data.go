@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 

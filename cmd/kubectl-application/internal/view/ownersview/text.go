@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
 )

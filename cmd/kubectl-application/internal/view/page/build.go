@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
 )

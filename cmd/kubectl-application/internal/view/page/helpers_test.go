@@ -14,13 +14,13 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 
@@ -59,8 +59,8 @@ func application(name, kind, field, manager, subresource string) page.Applicatio
 	return page.Application{
 		Report: &status.Report{
 			Name: name, Namespace: "shop", Image: name, Phase: "Running", Ready: "4/4",
-			Rollout: state.Available, Synced: "FieldConflict", Since: &metav1.Time{Time: now},
-			Cause: name, Problem: name, Severity: state.Failing, SyncedSeverity: state.Failing, RolloutSeverity: state.Healthy,
+			Rollout: health.Available, Synced: "FieldConflict", Since: &metav1.Time{Time: now},
+			Cause: name, Problem: name, Severity: health.Failing, SyncedSeverity: health.Failing, RolloutSeverity: health.Healthy,
 			LiveImage: name, Waiting: name, Message: name, Pods: []status.PodProblem{{Reason: name, Message: name}},
 			Next:   &status.Next{Why: name, Command: name},
 			Events: []status.Event{{Last: metav1.Time{Time: now}, Type: "Warning", Reason: name, Object: name, Message: name}},

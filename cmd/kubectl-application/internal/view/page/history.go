@@ -3,24 +3,25 @@ package page
 import (
 	"slices"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/rollback"
 )
 
 // verdict describes and rates the known health of a revision.
 type verdict struct {
 	Text     string
-	Severity state.Severity
+	Severity health.Severity
 }
 
-func verdictOf(health rollback.Health) verdict {
-	return map[rollback.Health]verdict{
-		rollback.Served:     {"rolled out", state.Healthy},
-		rollback.Unknown:    {"not known to have worked", state.Notice},
-		rollback.Incomplete: {"not rolled out", state.Notice},
-		rollback.Crashed:    {"crashed after its rollout", state.Failing},
-		rollback.Failing:    {"pods are failing", state.Failing},
-	}[health]
+func verdictOf(known revision.Health) verdict {
+	return map[revision.Health]verdict{
+		revision.Served:     {"rolled out", health.Healthy},
+		revision.Unknown:    {"not known to have worked", health.Notice},
+		revision.Incomplete: {"not rolled out", health.Notice},
+		revision.Crashed:    {"crashed after its rollout", health.Failing},
+		revision.Failing:    {"pods are failing", health.Failing},
+	}[known]
 }
 
 func offersRollback(revisions []rollback.Entry) bool {

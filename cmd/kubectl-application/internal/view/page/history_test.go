@@ -15,16 +15,16 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status/statustest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 
 // released gives the state six revisions: 1 is older than the history, 2 has lost its ReplicaSet, 3 worked, 4 crashed, 5 never
 // rolled out, and 6 is current.
-func released(s *state.State) {
+func released(s *snapshot.State) {
 	s.PodsReadAt = now
 	s.Deployment.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(s.App, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))}
 	for _, n := range []int64{2, 3, 4, 6} {
@@ -41,25 +41,25 @@ func released(s *state.State) {
 func TestHistoryOffersARollbackOnlyToRevisionsThatAreNotKnownToFail(t *testing.T) {
 	const command = " kubectl application rollback web --to-revision=%d --context='my cluster' Copy"
 	for name, tc := range map[string]struct {
-		change func(*state.State)
+		change func(*snapshot.State)
 		want   []string
 	}{
-		"with ReplicaSets": {func(*state.State) {}, []string{
+		"with ReplicaSets": {func(*snapshot.State) {}, []string{
 			"6 current | rolled out | a:6", "5 | not rolled out | a:5", "4 | crashed after its rollout | a:4",
 			"3 | rolled out | a:3" + fmt.Sprintf(command, 3), "2 ReplicaSet deleted | rolled out | a:2",
 			"1 | not known to have worked | a:1" + fmt.Sprintf(command, 1),
 		}},
-		"during a conflict on the Deployment": {func(s *state.State) {
+		"during a conflict on the Deployment": {func(s *snapshot.State) {
 			s.App.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl"}}
 			meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced).Status = metav1.ConditionFalse
 		}, []string{
 			"6 current | rolled out | a:6", "5 | not rolled out | a:5", "4 | crashed after its rollout | a:4",
 			"3 | rolled out | a:3", "2 ReplicaSet deleted | rolled out | a:2", "1 | not known to have worked | a:1",
 		}},
-		"without the right to list ReplicaSets": {func(s *state.State) { s.ReplicaSets, s.ReplicaSetsErr = nil, errors.New("forbidden") }, []string{
+		"without the right to list ReplicaSets": {func(s *snapshot.State) { s.ReplicaSets, s.ReplicaSetsErr = nil, errors.New("forbidden") }, []string{
 			"6 | rolled out | a:6", "4 | crashed after its rollout | a:4", "3 | rolled out | a:3", "2 | rolled out | a:2",
 		}},
-		"without a Deployment": {func(s *state.State) { *s = state.State{App: s.App} }, []string{
+		"without a Deployment": {func(s *snapshot.State) { *s = snapshot.State{App: s.App} }, []string{
 			"6 | rolled out | a:6", "4 | crashed after its rollout | a:4", "3 | rolled out | a:3", "2 | rolled out | a:2",
 		}},
 	} {

@@ -9,8 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 

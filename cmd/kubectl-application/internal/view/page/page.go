@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
@@ -65,7 +65,7 @@ var (
 )
 
 var parsed = template.Must(template.New("page").Funcs(template.FuncMap{
-	"text": printable.Text, "tone": tone, "severity": state.SeverityOf, "image": imageOf, "verdict": verdictOf,
+	"text": printable.Text, "tone": tone, "severity": health.SeverityOf, "image": imageOf, "verdict": verdictOf,
 	"offersRollback": offersRollback,
 }).Parse(source))
 

@@ -15,11 +15,11 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status/statustest"
 	"mycompany.io/application-operator/test/support/fixture"
 	"mycompany.io/application-operator/test/support/golden"
 )
@@ -27,13 +27,13 @@ import (
 // trouble is one problem that a test gives to a healthy Application.
 type trouble struct {
 	name      string
-	change    func(*state.State)
+	change    func(*snapshot.State)
 	conflicts int
 }
 
 // falseFor sets a condition to False. Each condition gets its own age, so that a screen shows which of them dates the verdict.
-func falseFor(age time.Duration, conditionType, reason, message string) func(*state.State) {
-	return func(s *state.State) {
+func falseFor(age time.Duration, conditionType, reason, message string) func(*snapshot.State) {
+	return func(s *snapshot.State) {
 		meta.SetStatusCondition(&s.App.Status.Conditions, metav1.Condition{
 			Type: conditionType, Status: metav1.ConditionFalse, Reason: reason, Message: message,
 			ObservedGeneration: s.App.Generation, LastTransitionTime: metav1.NewTime(statustest.Now.Add(-age)),
@@ -41,7 +41,7 @@ func falseFor(age time.Duration, conditionType, reason, message string) func(*st
 	}
 }
 
-func addRestartedPod(s *state.State) {
+func addRestartedPod(s *snapshot.State) {
 	exit := metav1.NewTime(statustest.Now.Add(-10 * time.Second))
 	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "web-c"}}
 	pod.Status.Phase = corev1.PodRunning
@@ -56,30 +56,30 @@ func addRestartedPod(s *state.State) {
 
 // troubles has problems of each source and severity. The causes RecentRestarts, Unreadable and ServiceMissing have two sources each.
 func troubles(t *testing.T) []trouble {
-	unreachable := func(reason string) func(*state.State) {
+	unreachable := func(reason string) func(*snapshot.State) {
 		return falseFor(20*time.Minute, v1alpha1.ConditionReachable, reason, "The message of Reachable")
 	}
 	return []trouble{
 		{name: "crashing pods", change: statustest.Waiting("CrashLoopBackOff", true)},
 		{name: "a paused rollout", change: statustest.PausedRollout},
-		{name: "a restart that the operator reports", change: func(s *state.State) {
+		{name: "a restart that the operator reports", change: func(s *snapshot.State) {
 			const message = "Pods are unavailable: container app has exited once with exit code 1, and runs again (RecentRestarts). Read its log"
 			falseFor(30*time.Minute, v1alpha1.ConditionReady, v1alpha1.ReasonProgressing, message)(s)
 			s.Deployment.Status.UnavailableReplicas = 1
 			s.Deployment.Status.Conditions[0].LastUpdateTime.Time = statustest.Now.Add(-time.Hour)
 		}},
 		{name: "a restart of a ready pod", change: addRestartedPod},
-		{name: "a rollout", change: func(s *state.State) { fixture.Counts(4, 1, 3)(s.Deployment) }},
-		{name: "a missed deadline", change: func(s *state.State) {
+		{name: "a rollout", change: func(s *snapshot.State) { fixture.Counts(4, 1, 3)(s.Deployment) }},
+		{name: "a missed deadline", change: func(s *snapshot.State) {
 			fixture.Counts(4, 1, 3)(s.Deployment)
 			fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, v1alpha1.ReasonProgressDeadlineExceeded)(s.Deployment)
 		}},
-		{name: "no ready pod", change: func(s *state.State) {
+		{name: "no ready pod", change: func(s *snapshot.State) {
 			s.Deployment.Status.ReadyReplicas = 0
 			fixture.WithCondition(appsv1.DeploymentAvailable, corev1.ConditionFalse, "MinimumReplicasUnavailable")(s.Deployment)
 		}},
 		{name: "a conflict", change: blocked, conflicts: 1},
-		{name: "a deleted Service", change: func(s *state.State) {
+		{name: "a deleted Service", change: func(s *snapshot.State) {
 			child, err := children.New(s.App, appobject.Service, nil)
 			if err != nil {
 				t.Fatal(err)
@@ -88,16 +88,16 @@ func troubles(t *testing.T) []trouble {
 		}},
 		{name: "a Service that is reported missing", change: unreachable(v1alpha1.ReasonServiceMissing)},
 		{name: "a pending load balancer", change: unreachable(v1alpha1.ReasonLoadBalancerPending)},
-		{name: "no endpoints", change: func(s *state.State) { s.Endpoints = &state.Endpoints{} }},
-		{name: "an unreadable child", change: func(s *state.State) {
+		{name: "no endpoints", change: func(s *snapshot.State) { s.Endpoints = &snapshot.Endpoints{} }},
+		{name: "an unreadable child", change: func(s *snapshot.State) {
 			s.Unreadable = map[appobject.ID]error{appobject.Service: errors.New("reading the Service: timeout")}
 		}},
-		{name: "unreadable budgets", change: func(s *state.State) {
+		{name: "unreadable budgets", change: func(s *snapshot.State) {
 			s.App.Spec.DisruptionBudget = &v1alpha1.DisruptionBudget{}
 			s.BudgetsErr = errors.New("listing the budgets: timeout")
 		}},
-		{name: "an unreported spec", change: func(s *state.State) { s.App.Generation++ }},
-		{name: "a deletion", change: func(s *state.State) { s.App.DeletionTimestamp = &metav1.Time{Time: statustest.Now} }},
+		{name: "an unreported spec", change: func(s *snapshot.State) { s.App.Generation++ }},
+		{name: "a deletion", change: func(s *snapshot.State) { s.App.DeletionTimestamp = &metav1.Time{Time: statustest.Now} }},
 	}
 }
 

@@ -13,12 +13,12 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status/statustest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fixture"
@@ -27,7 +27,7 @@ import (
 
 var shop = shell.Target{Namespace: "shop"}
 
-func reportOn(change func(*state.State), conflicting ...conflicts.Conflict) *status.Report {
+func reportOn(change func(*snapshot.State), conflicting ...conflicts.Conflict) *status.Report {
 	return status.New(shop, statustest.State(change), conflicting)
 }
 
@@ -66,28 +66,28 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 	ofController := statustest.Conflicts(1)
 	ofController[0].Owners[0].Manager = "tuner"
 	for name, report := range map[string]*status.Report{
-		"unseen": reportOn(func(s *state.State) { s.App.Generation++ }),
+		"unseen": reportOn(func(s *snapshot.State) { s.App.Generation++ }),
 		"paused": reportOn(statustest.PausedRollout),
 		"broken": reportOn(statustest.Waiting("CrashLoopBackOff", true)),
-		"controller": reportOn(func(s *state.State) {
+		"controller": reportOn(func(s *snapshot.State) {
 			blocked(s)
 			s.Events = []corev1.Event{event(v1alpha1.ReasonSynced, "An earlier spec was in sync")}
 		}, ofController...),
 		"thirty": reportOn(blocked, slices.Repeat(statustest.Conflicts(2), 15)...),
-		"behind": reportOn(func(s *state.State) {
+		"behind": reportOn(func(s *snapshot.State) {
 			s.Children = []*children.Child{{Object: appobject.Service, App: s.App, Intent: &ownership.Intent{}}}
 		}),
-		"unread": reportOn(func(s *state.State) {
+		"unread": reportOn(func(s *snapshot.State) {
 			s.Deployment = nil
 			s.Unreadable = map[appobject.ID]error{appobject.Deployment: errors.New("forbidden")}
 		}),
-		"history": reportOn(func(s *state.State) {
+		"history": reportOn(func(s *snapshot.State) {
 			s.App.Status.History = []v1alpha1.Revision{
 				{Number: 1, Generation: 1, Image: "nginx:1.28", Time: metav1.NewTime(statustest.Now.Add(-72 * time.Hour))},
 				{Number: 3, Generation: 4, Image: "nginx:1.29", Time: metav1.NewTime(statustest.Now.Add(-time.Hour))},
 			}
 		}),
-		"undone": reportOn(func(s *state.State) {
+		"undone": reportOn(func(s *snapshot.State) {
 			s.Events = slices.Repeat([]corev1.Event{event("ScalingReplicaSet", "Scaled up")}, 6)
 			s.Events = append(s.Events, event(v1alpha1.ReasonRestored,
 				"Restored .spec.template.spec.containers[name=\"app\"].args of Deployment web, which another client had removed"))
@@ -100,7 +100,7 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 func TestListHasOutagesFirstAndKeepsItsColumnsForScripts(t *testing.T) {
 	conflicting := reportOn(blocked, statustest.Conflicts(2)...)
 	conflicting.Name = "storefront-recommendations-worker"
-	down := reportOn(func(s *state.State) {
+	down := reportOn(func(s *snapshot.State) {
 		statustest.Waiting("CreateContainerConfigError", false)(s)
 		s.Deployment.Status.ReadyReplicas = 0
 	})
@@ -116,7 +116,7 @@ func TestListHasOutagesFirstAndKeepsItsColumnsForScripts(t *testing.T) {
 }
 
 func TestListWithoutProblemsClaimsNothingAboutPods(t *testing.T) {
-	stopped := reportOn(func(s *state.State) {
+	stopped := reportOn(func(s *snapshot.State) {
 		s.Deployment = fixture.Deployment(fixture.Counts(0, 0, 0))
 		s.Deployment.Spec.Replicas = new(int32(0))
 		s.Deployment.Status.ReadyReplicas = 0
@@ -168,7 +168,7 @@ func TestStatusNamesMutatedFieldsOnceWithOrWithoutAnEvent(t *testing.T) {
 		"without an Event": {reason: v1alpha1.ReasonFieldsMutated, want: 1},
 		"with an Event":    {reason: v1alpha1.ReasonFieldsMutated, events: []corev1.Event{event(v1alpha1.ReasonFieldsMutated, message)}, want: 1},
 	} {
-		out := screenOf(cli.Terminal{}, reportOn(func(s *state.State) {
+		out := screenOf(cli.Terminal{}, reportOn(func(s *snapshot.State) {
 			s.App.Status.Conditions[0].Reason = tc.reason
 			s.App.Status.Conditions[0].Message = message
 			s.Events = tc.events
@@ -180,7 +180,7 @@ func TestStatusNamesMutatedFieldsOnceWithOrWithoutAnEvent(t *testing.T) {
 }
 
 func TestWideListDatesAnOutageOnlyInATerminal(t *testing.T) {
-	report := reportOn(func(s *state.State) {
+	report := reportOn(func(s *snapshot.State) {
 		s.Deployment = fixture.Deployment(fixture.Counts(3, 3, 0))
 		s.App.Status.Conditions[0].LastTransitionTime.Time = statustest.Now.Add(-9 * time.Hour)
 		s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{

@@ -13,7 +13,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
 )
 
 const (
@@ -35,8 +35,8 @@ type Cell struct {
 }
 
 // Colour returns the colour of a severity.
-func Colour(severity state.Severity) int {
-	return map[state.Severity]int{state.Healthy: cli.Green, state.Notice: cli.Yellow, state.Failing: cli.Red}[severity]
+func Colour(severity health.Severity) int {
+	return map[health.Severity]int{health.Healthy: cli.Green, health.Notice: cli.Yellow, health.Failing: cli.Red}[severity]
 }
 
 // Row returns a row of plain cells.

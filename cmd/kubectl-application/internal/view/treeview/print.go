@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )

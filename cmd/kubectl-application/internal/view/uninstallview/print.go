@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/uninstall"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/uninstall"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )

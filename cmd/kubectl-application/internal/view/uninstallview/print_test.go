@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/uninstall"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/uninstall"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 

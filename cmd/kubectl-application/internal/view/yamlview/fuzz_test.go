@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
 )
 

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 
 // now is the tests' current time, shortly after the times of the managedFields entries in testdata.

@@ -10,7 +10,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 
 // Nobody is shown as the owner of fields that have none.

@@ -2,7 +2,7 @@ package yamlview
 
 import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 
 // palette holds the managers' colours, which are legible on dark and light terminals: green, yellow, blue, magenta,

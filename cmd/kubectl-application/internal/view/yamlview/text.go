@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 
 const (

@@ -1,0 +1,83 @@
+package children
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+)
+
+// Planned returns the operator's next action for the child; for a paused Application, the one after it is resumed.
+// Besides the conflicts that a comparison finds, the plan has those that only a rejected apply reveals.
+func (c *Child) Planned() (*together.Planned, error) {
+	planned, err := c.planAcrossVersions()
+	if err != nil || planned.Apply == nil || c.Live == nil || len(planned.Apply.Steps) == 0 {
+		return planned, err // without an apply, the API server has nothing to reject
+	}
+	plan := planned.Apply
+	if rejections := c.rejectedConflicts(plan.Steps[len(plan.Steps)-1], plan.Conflicts); len(rejections) > 0 {
+		plan.Conflicts = mergeConflicts(plan.Conflicts, rejections)
+		if c.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || slices.ContainsFunc(rejections, ownership.Conflict.IsFirm) {
+			plan.Blocked, plan.Steps = true, nil
+		}
+	}
+	return planned, nil
+}
+
+// input returns the input of the plan. The plugin knows neither the operator's flags nor its memory, so it assumes an
+// operator that has just started without --legacy-field-managers.
+func (c *Child) input() together.Input {
+	in := together.Input{
+		App: c.App, Row: c.Object.Row(), Types: appobject.TypesOf(c.Object), Live: AsObject(c.Live),
+		RetiredScaler: desired.HasRetiredScaler(c.App), Resume: true,
+	}
+	if c.Intent != nil {
+		in.Intent = cmp.Or(c.unyielded, c.Intent)
+	}
+	return in
+}
+
+// Plan returns the applies that would bring the child to its desired state, and their conflicts, under the
+// Application's conflict policy. The plan is empty if the operator does not apply the child.
+func (c *Child) Plan() (*ssa.Plan, error) {
+	planned, err := c.Planned()
+	if err != nil {
+		return nil, err
+	}
+	return cmp.Or(planned.Apply, &ssa.Plan{Difference: ownership.UpToDate()}), nil
+}
+
+// Plans has the result of Child.Plan for some children of one Application.
+type Plans map[appobject.ID]*ssa.Plan
+
+// Merged predicts the child after the operator's next apply, without server defaults. Conflicting fields keep their
+// live values. If no apply is possible even without those fields, it returns the intent alone.
+func (c *Child) Merged() (*unstructured.Unstructured, error) {
+	in, yielding := c.input(), *c.App
+	in.App, yielding.Spec.ConflictPolicy = &yielding, v1alpha1.ConflictYield
+	switch planned, err := together.Plan(in); {
+	case err != nil:
+		return nil, err
+	case planned.Apply == nil || planned.Apply.Blocked:
+		return c.Intent.Object(), nil
+	default:
+		return planned.Merged()
+	}
+}
+
+// Target returns the intent without the fields that conflict, and without those that would be yielded along with them.
+func (c *Child) Target() (*ownership.Intent, error) {
+	plan, err := (&ssa.Applier{Types: appobject.TypesOf(c.Object), FieldManager: record.Operator.Name}).Plan(c.Intent, c.Live, ssa.Yield)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Target, nil
+}

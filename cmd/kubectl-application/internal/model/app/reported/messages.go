@@ -1,0 +1,44 @@
+package reported
+
+import (
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
+)
+
+// Diagnoses returns the sentences of the operator's message other than the one about the Deployment's progress. They
+// explain why pods are unavailable.
+func Diagnoses(message, name string) []string {
+	return slices.DeleteFunc(strings.Split(message, ". "), func(sentence string) bool {
+		return strings.HasPrefix(sentence, podhealth.Sentence(name, ""))
+	})
+}
+
+// WithoutDiagnosis removes the operator's sentences about unavailable pods from a message. The pods themselves are more recent.
+func WithoutDiagnosis(message string, app *v1alpha1.Application) string {
+	ready := CurrentCondition(app, v1alpha1.ConditionReady)
+	if ready == nil || !strings.HasPrefix(ready.Message, podhealth.PhrasePodsUnavailable) {
+		return message
+	}
+	diagnosis, _, _ := strings.Cut(ready.Message, ". "+podhealth.Sentence(app.Name, ""))
+	return strings.NewReplacer(". "+diagnosis, "", diagnosis+". ", "").Replace(message)
+}
+
+// WithoutCommand removes the plugin's command from the end of the operator's message on a conflict.
+func WithoutCommand(message string) string {
+	message, _, _ = strings.Cut(message, " To end the conflict with the plugin, run ")
+	return message
+}
+
+// WithLiveProgress corrects the message that the operator writes right after its apply. The next message follows up to ten
+// seconds later, and the Deployment controller has usually started the rollout by then.
+func WithLiveProgress(message string, deployment *appsv1.Deployment) string {
+	if deployment == nil || deployment.Status.ObservedGeneration < deployment.Generation {
+		return message
+	}
+	return strings.Replace(message, podhealth.PhraseUnobserved, "is rolling out", 1)
+}

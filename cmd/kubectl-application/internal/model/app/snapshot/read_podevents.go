@@ -1,0 +1,116 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+)
+
+const (
+	// maxPodEventLists bounds the requests of ReadPodEvents.
+	maxPodEventLists = 3
+	// maxEventMessage bounds the message of an Event, in bytes. It can contain the output of a probe.
+	maxEventMessage = 1024
+	// combinedPrefix begins the message once the kubelet has sent many Events with the same reason.
+	combinedPrefix = "(combined from similar events): "
+)
+
+// ReadPodEvents reads the kubelet's Warning Event for one of the given pods with each cause. Only that Event names a missing
+// volume, or says why a probe fails. Without the permission to list Events, it finds none.
+func (s *State) ReadPodEvents(ctx context.Context, c *kube.Client, pods []*corev1.Pod) {
+	s.PodEvents = map[string]string{}
+	explained := sets.New[string]()
+	lists := 0
+	for _, pod := range pods {
+		cause := health.CauseOf(pod, s.PodsReadAt)
+		if explained.Has(cause.Summary) || !mayHaveEvent(cause) {
+			continue
+		}
+		events := &corev1.EventList{}
+		if err := c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}); err != nil {
+			return
+		}
+		if event := explainingEvent(cause, events.Items); event != nil {
+			s.PodEvents[pod.Name] = event.Reason + ": " + printable.Bound(strings.TrimSpace(event.Message), maxEventMessage)
+			explained.Insert(cause.Summary)
+		}
+		lists++
+		if lists == maxPodEventLists {
+			return
+		}
+	}
+}
+
+// troubledPods returns the pods that are being created or have a problem, in the order of their names.
+func (s *State) troubledPods() (pods []*corev1.Pod) {
+	for i := range s.Pods {
+		pod := &s.Pods[i]
+		hasProblem := slices.ContainsFunc(podhealth.Inspect(pod, s.PodsReadAt), func(f podhealth.Finding) bool {
+			return f.Summary != "" || f.Exit != nil
+		})
+		if hasProblem || isBeingCreated(pod) {
+			pods = append(pods, pod)
+		}
+	}
+	slices.SortFunc(pods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
+	return pods
+}
+
+func isBeingCreated(pod *corev1.Pod) bool {
+	reason := health.OfPod(pod).Reason
+	return reason == "ContainerCreating" || reason == "PodInitializing"
+}
+
+// mayHaveEvent reports whether an Event could add to the cause. A running pod without a known cause may fail a probe now and then.
+func mayHaveEvent(c health.PodCause) bool {
+	isUnexplained := c.Summary == "" && c.Reason == string(corev1.PodRunning)
+	return isUnexplained || c.HasRun() || isBeingCreated(c.Pod)
+}
+
+// explainingEvent returns the newest of a pod's Events that explains the cause, or nil.
+func explainingEvent(c health.PodCause, events []corev1.Event) *corev1.Event {
+	newest := func(matches func(*corev1.Event) bool) *corev1.Event {
+		warnings := slices.DeleteFunc(slices.Clone(events), func(e corev1.Event) bool { return e.Type != corev1.EventTypeWarning || !matches(&e) })
+		if len(warnings) == 0 {
+			return nil
+		}
+		return new(slices.MaxFunc(warnings, func(a, b corev1.Event) int { return LastSeen(&a).Compare(LastSeen(&b)) }))
+	}
+	isFailedProbe := func(e *corev1.Event) bool { return isProbeFailure(c, e) }
+	anyProbeBut := func(kind string) *corev1.Event {
+		return newest(func(e *corev1.Event) bool {
+			message := strings.TrimPrefix(e.Message, combinedPrefix)
+			return isProbeFailure(c, e) && !strings.HasPrefix(message, kind)
+		})
+	}
+
+	switch {
+	case c.Exit != nil && c.Exit.Reason == "OOMKilled":
+		return nil
+	case c.Exit != nil:
+		return anyProbeBut("Readiness") // that probe stops no container, and fails as a result of any exit
+	case isBeingCreated(c.Pod):
+		return cmp.Or(newest(isFailedProbe), newest(func(e *corev1.Event) bool { return e.Reason != "FailedScheduling" }))
+	case c.Container != nil:
+		return cmp.Or(anyProbeBut("Liveness"), newest(isFailedProbe))
+	default:
+		return newest(isFailedProbe)
+	}
+}
+
+// isProbeFailure reports whether an Event is about a failed probe, and not about another container than that of the cause.
+func isProbeFailure(c health.PodCause, e *corev1.Event) bool {
+	path := e.InvolvedObject.FieldPath
+	isOfOtherContainer := c.Container != nil && path != "" && !strings.HasSuffix(path, "{"+c.Container.Name+"}")
+	return e.Reason == "Unhealthy" && !isOfOtherContainer
+}

@@ -1,0 +1,162 @@
+package conflicts
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+var (
+	podTemplatePath = fieldpath.MakePathOrDie("spec", "template")
+	replicasPath    = fieldpath.MakePathOrDie("spec", "replicas")
+)
+
+// Caution is a warning that the user must read before ending a conflict. If it has a Command, its Text introduces that command.
+type Caution struct {
+	Text, Command string
+	// Fields are the added fields that Text names.
+	Fields []fieldpath.Path
+	// RemovalTitle is set if Command removes the Fields. It introduces that command where it stands apart from Text.
+	RemovalTitle string
+}
+
+// Cautions returns the warnings of the operator's message that the conflicting values do not show. They are derived from the
+// objects, so they also hold while the operator is down. For shown, see Additions.
+func Cautions(target shell.Target, s *snapshot.State, found []Conflict, shown ...fieldpath.Path) (cautions []Caution) {
+	ofChildren := slices.DeleteFunc(slices.Clone(found), func(c Conflict) bool { return !c.Object.IsChild() })
+	if len(ofChildren) == 0 {
+		return nil
+	}
+	if tool := deploytools.GitOps(s.App); tool != nil {
+		text := "Change the Application only in Git, because a sync by " + tool.Name + " would undo an edit in the cluster."
+		cautions = append(cautions, Caution{Text: text})
+	}
+	if s.App.Spec.Paused {
+		cautions = append(cautions, Caution{Text: "The Application is also paused, so nothing is deployed until you resume it."})
+	}
+	cautions = append(cautions, heldBackCautions(target, s, ofChildren)...)
+	cautions = append(cautions, cautionsAtZero(s, ofChildren)...)
+	cautions = append(cautions, excludedValueCautions(s)...)
+	if slices.ContainsFunc(ofChildren, isNewLoadBalancer) {
+		cautions = append(cautions, Caution{Text: "A load balancer can become public without its annotations and loadBalancerSourceRanges. " +
+			"If you keep the type, copy those to spec.service in your manifest or Helm values. The command keep does not copy added fields."})
+	}
+	if slices.ContainsFunc(ofChildren, isOfHotfix) {
+		cautions = append(cautions, Additions(target, s, ofChildren, shown...)...)
+	}
+	return cautions
+}
+
+// excludedValueCautions says how to keep each live value that another field of the spec excludes.
+func excludedValueCautions(s *snapshot.State) (cautions []Caution) {
+	kept, err := keep.FindEdit(s.Application, s.Children, &children.Selection{}, keep.Options{})
+	if err != nil {
+		return nil // the command keep reports this error
+	}
+	for _, field := range kept.Unresolved {
+		if advice := kept.ByHand[field]; advice != "" && advice != keep.RulesAdvice { // the Remarks have the latter
+			cautions = append(cautions, Caution{Text: advice + "."})
+		}
+	}
+	return cautions
+}
+
+func isNewLoadBalancer(c Conflict) bool {
+	return c.Object == appobject.Service && c.Field == ".spec.type" && c.Live == "LoadBalancer"
+}
+
+func isOfHotfix(c Conflict) bool {
+	return slices.ContainsFunc(c.Owners, func(o Owner) bool { return o.Identity().IsOneTime() || o.Identity() == managedfields.ScaledToZero })
+}
+
+func heldBackCaution(target shell.Target, s *snapshot.State, settings string) Caution {
+	warning := "The Application has " + settings + ". Both keep and take deploy them."
+	switch {
+	case !metav1.IsControlledBy(s.Deployment, s.App): // rollback cannot run during an adoption
+		return Caution{Text: warning}
+	case ptr.Deref(s.Deployment.Spec.Replicas, 1) == 0: // a stopped release has its own remedy
+		return Caution{Text: warning}
+	case deploytools.GitOps(s.App) != nil:
+		return Caution{Text: warning + " If they come from a bad release, revert it in Git, with all its changes."}
+	case isServiceBehind(s): // rollback restores only the pods
+		return Caution{Text: warning + " If they come from a bad release, apply the whole previous manifest instead."}
+	}
+	return Caution{Text: warning + " If they come from a bad release, roll it back instead", Command: target.Kubectl("application", "rollback", s.App.Name)}
+}
+
+// cautionsAtZero warns that ending a conflict on zero replicas starts pods, which somebody may have stopped for a reason.
+func cautionsAtZero(s *snapshot.State, found []Conflict) []Caution {
+	at := slices.IndexFunc(found, isAtZero)
+	if at < 0 || s.Deployment == nil {
+		return nil
+	}
+	count := found[at]
+	remedy := "apply a good one with replicas: 0 and hotfixPolicy: Absorb, wait until it is Ready, and then raise replicas."
+	if deploytools.GitOps(s.App) != nil {
+		remedy = "revert it in Git with replicas: 0 and hotfixPolicy: Absorb, wait until it is Ready, and then raise replicas in a second commit."
+	}
+	cautions := []Caution{{Text: describeRestart(s, found) + " If that release is bad, " + remedy}}
+	if len(found) > 1 {
+		cautions = append(cautions, Caution{Text: "The other conflicts must end too. Absorb can deploy the Application's values " +
+			"of those fields, so first check that they are good."})
+	}
+	if slices.ContainsFunc(count.Owners, func(o Owner) bool { return o.Identity() == managedfields.ScaledToZero }) {
+		cautions = append(cautions, Caution{Text: "If a scaler sets the count, remove replicas from your manifest instead."})
+	}
+	return cautions
+}
+
+// describeRestart names the image that would start.
+func describeRestart(s *snapshot.State, found []Conflict) string {
+	start := "Going back to " + words.Count(int(ptr.Deref(s.App.Spec.Replicas, 1)), "replica") + " starts "
+	live := revision.ImageOf(s.App, &s.Deployment.Spec.Template)
+	isOnImage := func(c Conflict) bool { return c.Path.Equals(desired.ImagePath(s.App)) }
+	switch {
+	case live == s.App.Spec.Image:
+		return start + live + " again."
+	case slices.ContainsFunc(found, isOnImage):
+		return start + live + " again if you keep that image, and " + s.App.Spec.Image + " if you take it."
+	}
+	return "Scaling the Deployment up by hand can start the stopped release. " + start + s.App.Spec.Image + " if you take the field."
+}
+
+func isAtZero(c Conflict) bool {
+	return c.Object == appobject.Deployment && c.Path.Equals(replicasPath) && c.Live == int64(0)
+}
+
+// NeedsOperatorMessage reports whether the operator's message has facts or advice that the conflicts and their Cautions lack.
+func NeedsOperatorMessage(s *snapshot.State, found []Conflict) bool {
+	if len(found) == 0 || len(s.Unreadable) > 0 || s.ServiceOutage() != "" {
+		return true
+	}
+	if len(found) > 1 && slices.ContainsFunc(found, isAtZero) {
+		return true
+	}
+	isController := func(o Owner) bool { return !o.Identity().IsOneTime() && o.Identity() != managedfields.ScaledToZero }
+	if slices.ContainsFunc(found, func(c Conflict) bool { return c.isRejection() || slices.ContainsFunc(c.Owners, isController) }) {
+		return true
+	}
+	return slices.ContainsFunc(s.Children, isPendingWithoutConflict)
+}
+
+// isPendingWithoutConflict reports whether something other than its own conflicts keeps a child from its desired state.
+func isPendingWithoutConflict(child *children.Child) bool {
+	if !child.IsManaged() {
+		return child.Intent != nil
+	}
+	plan, err := child.Plan()
+	return err != nil || len(plan.Steps) > 0
+}

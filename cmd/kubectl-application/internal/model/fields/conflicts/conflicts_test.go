@@ -1,0 +1,113 @@
+package conflicts_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts/conflictstest"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+func TestEachConflictListsItsPossibleResolutions(t *testing.T) {
+	for name, want := range map[string][]string{
+		"scaled":           {"keep", "keep --unset", "take"},
+		"autoscaled":       {"keep", "keep --unset", "take", ""},
+		"image":            {"keep", "take"},
+		"env":              {"keep", "keep --unset", "take"},
+		"empty-value":      {"keep", "keep --unset", "take"},
+		"identity":         {"take", "yield", ""},
+		"service-type":     {"keep", "take"},
+		"service-external": {"take"},
+		"source-for-value": {"keep", "keep --unset", "take"},
+		"handler":          {"keep", "take"},
+		"container-port":   {"keep", "take"},
+		"service-port":     {"keep", "take"},
+		"variable-twice":   {"keep --unset", "take"},
+		"wiped":            {"keep", "take"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			found := conflictstest.Find(t, name, conflictstest.Scenarios[name]).Conflicts
+			if len(found) != 1 {
+				t.Fatalf("found %d conflicts", len(found))
+			}
+			var ways []string
+			for _, r := range found[0].Resolutions {
+				way := ""
+				for _, command := range r.Commands {
+					way = strings.Fields(command)[2]
+					if strings.Contains(command, "Yield") {
+						way = "yield"
+					}
+					if strings.Contains(command, " --unset ") {
+						way += " --unset"
+					}
+				}
+				ways = append(ways, way)
+			}
+			if diff := cmp.Diff(want, ways); diff != "" {
+				t.Errorf("resolutions differ (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// A write through the scale subresource has no timestamp in managedFields, so the time comes from the operator's
+// report.
+func TestConflictStartTimeFallsBackToSyncedCondition(t *testing.T) {
+	reported := v1alpha1.FieldConflict{
+		Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate,
+		Subresource: "scale", APIVersion: "apps/v1",
+	}
+	condition := metav1.Condition{
+		Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonFieldConflict,
+		LastTransitionTime: metav1.Time{Time: fieldserver.Timestamp},
+	}
+	for name, tc := range map[string]struct {
+		change func(*v1alpha1.FieldConflict, *metav1.Condition)
+		want   bool
+	}{
+		"reported":          {change: func(*v1alpha1.FieldConflict, *metav1.Condition) {}, want: true},
+		"another owner":     {change: func(c *v1alpha1.FieldConflict, _ *metav1.Condition) { c.Manager = "other" }},
+		"a stale condition": {change: func(_ *v1alpha1.FieldConflict, c *metav1.Condition) { c.Reason = v1alpha1.ReasonSynced }},
+		"a yielded field":   {change: func(_ *v1alpha1.FieldConflict, c *metav1.Condition) { c.Status = metav1.ConditionTrue }},
+	} {
+		child := conflictstest.Child(t, "scaled", conflictstest.Scenarios["scaled"])
+		conflict, synced := reported, condition
+		tc.change(&conflict, &synced)
+		child.App.Status = v1alpha1.ApplicationStatus{Conflicts: []v1alpha1.FieldConflict{conflict}, Conditions: []metav1.Condition{synced}}
+		found, err := conflicts.Of(&snapshot.State{
+			App: child.App, Application: conflictstest.Application(t, conflictstest.Spec), Children: []*children.Child{child},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		since := found[0].Owners[0].Since
+		if got := since != nil; got != tc.want {
+			t.Errorf("%s: Since is %v, want it to be set: %t", name, since, tc.want)
+		}
+		if since != nil && !since.Time.Equal(fieldserver.Timestamp) {
+			t.Errorf("%s: Since is %v, want %v", name, since, fieldserver.Timestamp)
+		}
+	}
+}
+
+func TestUnmanagedChildHasNoConflicts(t *testing.T) {
+	for name, change := range map[string]func(*children.Child){
+		"not controlled by the Application": func(c *children.Child) { c.Live.SetOwnerReferences(nil) },
+		"not desired":                       func(c *children.Child) { c.Intent = nil },
+		"missing":                           func(c *children.Child) { c.Live = nil },
+	} {
+		child := conflictstest.Child(t, "image", conflictstest.Scenarios["image"])
+		change(child)
+		if found := conflictstest.ConflictsOf(t, conflictstest.Application(t, conflictstest.Spec), child); len(found.Conflicts) > 0 {
+			t.Errorf("a child that is %s has conflicts: %v", name, found)
+		}
+	}
+}

@@ -1,0 +1,141 @@
+package conflicts
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Of returns the conflicts of an Application. It computes those of the children with the operator's own code, and takes
+// those of the status from the operator's report. An Application that is being deleted has none, because the operator
+// applies nothing for it.
+func Of(s *snapshot.State) ([]Conflict, error) {
+	found, _, err := WithPlans(s)
+	return found, err
+}
+
+// WithPlans is like Of, and also returns the plans of the children that the operator manages.
+func WithPlans(s *snapshot.State) ([]Conflict, children.Plans, error) {
+	if !s.App.DeletionTimestamp.IsZero() {
+		return nil, nil, nil
+	}
+	var found []Conflict
+	plans := children.Plans{}
+	for _, child := range s.Children {
+		if !child.IsManaged() {
+			continue
+		}
+		plan, err := child.Plan()
+		if err != nil {
+			return nil, nil, fmt.Errorf("%s in namespace %s: %w", child.Reference(), s.App.Namespace, err)
+		}
+		plans[child.Object] = plan
+		conflicting := (&children.Selection{}).ConflictsIn(child, plan)
+		var managed managedfields.Entries
+		if len(conflicting) > 0 {
+			managed, _ = managedfields.Parse(child.Live.GetManagedFields()) // needed only for timestamps, which are optional
+		}
+		for _, field := range conflicting {
+			found = append(found, OfField(child, managed, field))
+		}
+	}
+	return append(found, fromStatus(s)...), plans, nil
+}
+
+func OfField(child *children.Child, managed managedfields.Entries, field ownership.FieldConflict) Conflict {
+	first := field.Conflicts[0]
+	conflict := Conflict{
+		Namespace:   child.App.Namespace,
+		Application: child.App.Name,
+		Policy:      words.Policy(child.App),
+		Kind:        child.Object.GroupVersionKind().Kind,
+		Name:        child.Object.Name(child.App),
+		Field:       field.Field,
+		Excludes:    first.Against,
+		Object:      child.Object,
+		Path:        first.Path,
+		against:     first.AgainstPath,
+		isFirm:      slices.ContainsFunc(field.Conflicts, child.CannotYield),
+		isRepeated:  first.IsRepeated(),
+	}
+	conflict.IsOfOtherVersion = child.IsOfOtherVersion(conflict.Path)
+	conflict.IsOnRules = keep.IsRules(child, conflict.Path)
+	conflict.Live, conflict.Desired = child.LiveAt(conflict.Path), child.DesiredAt(conflict.Path)
+	if conflict.Excludes != "" {
+		conflict.Desired = child.DesiredAt(conflict.against)
+		conflict.preventsRemoval = !child.IsDesired(conflict.against)
+	}
+	for _, c := range field.Conflicts {
+		conflict.Owners = append(conflict.Owners, newOwner(c, cmp.Or(timeOf(managed, c), reportedSince(child.App, conflict.Kind, c))))
+	}
+	return conflict
+}
+
+func newOwner(c ownership.Conflict, since *metav1.Time) Owner {
+	return Owner{Manager: c.Manager, Operation: c.Operation, Subresource: c.Subresource, APIVersion: c.APIVersion, Since: since}
+}
+
+// reportedSince returns the time since which the Application's status has reported this conflict, or nil if it does
+// not.
+func reportedSince(app *v1alpha1.Application, kind string, c ownership.Conflict) *metav1.Time {
+	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
+	if synced == nil || synced.Status != metav1.ConditionFalse || synced.Reason != v1alpha1.ReasonFieldConflict {
+		return nil
+	}
+	entry := v1alpha1.FieldConflict{
+		Kind: kind, Name: appobject.ID(strings.ToLower(kind)).Name(app), Field: c.Field,
+		Manager: c.Manager, Operation: c.Operation, Subresource: c.Subresource, APIVersion: c.APIVersion,
+	}
+	if !slices.Contains(app.Status.Conflicts, entry) {
+		return nil
+	}
+	return &metav1.Time{Time: synced.LastTransitionTime.In(time.UTC)}
+}
+
+// timeOf returns the time at which an owner's entry last changed, in UTC, or nil if the entry has no time.
+func timeOf(managed managedfields.Entries, c ownership.Conflict) *metav1.Time {
+	for _, entry := range managed {
+		if entry.Manager == c.Owner() && entry.APIVersion == c.APIVersion && entry.Time != nil {
+			return &metav1.Time{Time: entry.Time.In(time.UTC)}
+		}
+	}
+	return nil
+}
+
+func OfFinding(f *toolapply.Forecast, finding *toolapply.Finding) Conflict {
+	conflict := Conflict{
+		Namespace: f.Live.GetNamespace(), APIVersion: f.Live.GetAPIVersion(), Kind: f.Live.GetKind(), Name: f.Live.GetName(),
+		Field: finding.Path.String(), Path: finding.Path, Excludes: finding.Excludes.String(), against: finding.Excludes,
+		Desired: finding.Desired, Live: finding.Live, Owners: []Owner{},
+		Effect: finding.Effect, Leftover: finding.Effect == toolapply.Stays, SameValue: finding.SameValue, Estimate: len(f.Estimates) > 0,
+		IsLostItem: finding.IsLostItem,
+	}
+	for _, entry := range finding.Owners {
+		owner := ownership.NewConflict(finding.Path, entry)
+		conflict.Owners = append(conflict.Owners, newOwner(owner, timeOf(finding.Owners, owner)))
+	}
+	isSecret := func(path fieldpath.Path) bool {
+		return conflict.Kind == "Secret" && redact.HidesIn(conflict.Kind, append(path.Copy(), fieldpath.FieldNameElement("")))
+	}
+	if isSecret(finding.Path) || isSecret(finding.Excludes) {
+		conflict.hide()
+	}
+	return conflict
+}

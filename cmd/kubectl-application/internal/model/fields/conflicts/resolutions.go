@@ -1,0 +1,208 @@
+package conflicts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Outcome says which value a field has after a resolution of its conflict.
+type Outcome string
+
+// A conflict ends with either the live value or the desired value.
+const (
+	KeepLive   Outcome = "KeepLive"
+	UseDesired Outcome = "GetWanted"
+)
+
+// Resolution is one way to end a conflict.
+type Resolution struct {
+	Outcome Outcome `json:"outcome"`
+	// Description explains the effect, and names the field's owner afterwards.
+	Description string `json:"description"`
+	// Commands carry out the resolution, in order. It is empty if the change must be made in the owner's own
+	// configuration.
+	Commands []string `json:"commands,omitempty"`
+	// ManifestEdit and ServerSide are set only for manifests. They name the steps besides the commands: a change of the
+	// manifest, and a switch to Server-Side Apply.
+	ManifestEdit ManifestEdit `json:"manifestEdit,omitempty"`
+	ServerSide   bool         `json:"serverSide,omitempty"`
+}
+
+// WithResolutions returns the conflicts of an Application with their resolutions, and the commands that end all of them
+// at once. It changes nothing.
+func WithResolutions(target shell.Target, s *snapshot.State) (Report, error) {
+	conflicts, err := Of(s)
+	if err != nil || len(conflicts) == 0 {
+		return Report{}, err
+	}
+	r, err := newRemedies(s)
+	if err != nil {
+		return Report{}, err
+	}
+	r.resolve(target, conflicts)
+	report := Report{
+		Conflicts: conflicts,
+		IsBlocked: !s.App.Spec.Paused && slices.ContainsFunc(ByObject(conflicts), Group.Blocks),
+		Outage:    s.ServiceOutage(),
+		Cautions:  Cautions(target, s, conflicts),
+		Commands:  r.commands(target, s.App.Name, conflicts),
+	}
+	synced := reported.CurrentCondition(s.App, v1alpha1.ConditionSynced)
+	if synced != nil && synced.Status == metav1.ConditionFalse && NeedsOperatorMessage(s, conflicts) {
+		report.Message = synced.Message
+	}
+	return report, nil
+}
+
+// remedies holds the results of trial runs of "keep", which decide the resolutions that can be offered.
+type remedies struct {
+	// left and leftUnset are the conflicting fields that "keep" and "keep --unset", respectively, cannot resolve.
+	left, leftUnset []keep.Unresolved
+}
+
+func newRemedies(s *snapshot.State) (*remedies, error) {
+	kept, err := keep.FindEdit(s.Application, s.Children, &children.Selection{}, keep.Options{})
+	if err != nil {
+		return nil, err
+	}
+	unset, err := keep.FindEdit(s.Application, s.Children, &children.Selection{}, keep.Options{Unset: true})
+	if err != nil {
+		return nil, err
+	}
+	return &remedies{left: kept.Unresolved, leftUnset: unset.Unresolved}, nil
+}
+
+// resolve sets the Resolutions of each conflict.
+func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
+	for i := range conflicts {
+		c := &conflicts[i]
+		add := func(outcome Outcome, description string, verb ...string) {
+			args := append([]string{"application", verb[0], c.Application, "--object=" + string(c.Object), "--field=" + c.Field}, verb[1:]...)
+			c.Resolutions = append(c.Resolutions, Resolution{Outcome: outcome, Description: description, Commands: []string{target.Kubectl(args...)}})
+		}
+		if field := (keep.Unresolved{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
+			if !slices.Contains(r.left, field) && !c.isRepeated {
+				add(KeepLive, "Set the spec to the live value", "keep")
+			}
+			if !slices.Contains(r.leftUnset, field) {
+				add(KeepLive, "Remove the field from the spec and leave it to "+c.OwnerNames(), "keep", "--unset")
+			}
+		}
+		effect := "applies its value and owns it alone"
+		if c.isRejection() {
+			effect = "removes it"
+		}
+		add(UseDesired, "Take the field from "+c.OwnerNames()+": the operator "+effect, "take")
+		if c.canYield() {
+			c.Resolutions = append(c.Resolutions, Resolution{
+				Outcome: KeepLive, Description: "If " + c.OwnerNames() + " keeps writing the field, yield it", Commands: []string{YieldCommand(target, c.Application)},
+			})
+		}
+		for _, owner := range c.Owners {
+			if advice := owner.Advice(); advice != "" {
+				c.Resolutions = append(c.Resolutions, Resolution{Outcome: UseDesired, Description: advice})
+			}
+		}
+	}
+}
+
+// Advice explains that the owner may write the field again after the take command, and how to handle that. It is empty
+// for a manager that does not write again.
+func (o Owner) Advice() string {
+	switch manager := o.Identity(); {
+	case manager.IsHorizontalPodAutoscaler():
+		return words.AutoscalerWarning
+	case manager == record.Kept:
+		return fmt.Sprintf("%q protects a kept value from a GitOps tool that has reset the spec: put the value into Git, or take the field", o.Manager)
+	case record.MayKeepWriting(manager) && o.Subresource != record.Status.Subresource:
+		return fmt.Sprintf("If %q has stopped writing the field, take it. If not, its next write conflicts again: leave the field to it with conflictPolicy Yield", o.Manager)
+	default:
+		return ""
+	}
+}
+
+// canYield reports whether conflictPolicy Yield would end a conflict with a manager that may keep writing.
+func (c *Conflict) canYield() bool {
+	return c.Object.IsChild() && c.Policy != v1alpha1.ConflictYield && !c.isFirm &&
+		slices.ContainsFunc(c.Owners, func(o Owner) bool { return record.MayKeepWriting(o.Identity()) })
+}
+
+// YieldCommand returns the command that sets conflictPolicy Yield.
+func YieldCommand(target shell.Target, name string) string {
+	return target.Kubectl("patch", spec.Reference(name), "--type=merge", `--patch={"spec":{"conflictPolicy":"Yield"}}`)
+}
+
+// RemoveCommand returns the command that removes parts of a child which the spec does not have.
+func RemoveCommand(target shell.Target, child *children.Child, parts []fieldpath.Path) string {
+	args := []string{"application", "take", child.App.Name, "--remove", "--object=" + string(child.Object)}
+	for _, part := range parts {
+		args = append(args, "--field="+part.String())
+	}
+	return target.Kubectl(args...)
+}
+
+// commands returns the commands that end all conflicts of an Application, as pairs of title and command.
+func (r *remedies) commands(target shell.Target, name string, conflicts []Conflict) [][2]string {
+	command := func(args ...string) string {
+		return target.Kubectl(append([]string{"application"}, args...)...)
+	}
+	ofChildren := 0
+	for i := range conflicts {
+		if conflicts[i].Object.IsChild() {
+			ofChildren++
+		}
+	}
+	var all [][2]string
+	if ofChildren > len(r.left) {
+		title := "To keep the live values"
+		if len(r.left) > 0 {
+			title += " (except " + fieldsOf(r.left) + ", which keep cannot copy)"
+		}
+		all = append(all, [2]string{title, command("keep", name, "--all")})
+	}
+	all = append(all, [2]string{"To deploy the Application's values, if you are sure that they are good", command("take", name, "--all")})
+	if slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.canYield() }) {
+		all = append(all, [2]string{"To leave the fields to a manager that keeps writing them", YieldCommand(target, name)})
+	}
+	if len(conflicts) > 1 {
+		all = append(all, [2]string{"To decide for each field", command("resolve", name)})
+	}
+	return all
+}
+
+func fieldsOf(left []keep.Unresolved) string {
+	fields := make([]string, 0, len(left))
+	for _, l := range left[:min(len(left), maxFieldsInTitle)] {
+		fields = append(fields, l.Field)
+	}
+	if more := len(left) - maxFieldsInTitle; more > 0 {
+		fields = append(fields, fmt.Sprintf("%d more", more))
+	}
+	return strings.Join(fields, " and ")
+}
+
+// maxFieldsInTitle limits how many fields the title of a command names.
+const maxFieldsInTitle = 3
+
+// ManifestEdit is a change that a resolution needs in the user's manifest.
+type ManifestEdit string
+
+// The edits concern the conflict's Excludes if that is set, and otherwise its Field.
+const (
+	RemoveField  ManifestEdit = "RemoveField"
+	SetLiveValue ManifestEdit = "SetLiveValue"
+)

@@ -1,0 +1,52 @@
+package keep
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// RulesAdvice says how to keep the live rules of a route.
+const RulesAdvice = "The Application can express only the path prefix of a route's rules, in spec.route.pathPrefix. " +
+	"To keep other rules, such as timeouts, detach the route as " + words.DetachPage + " describes"
+
+// IsRules reports whether a path is that of a route's rules, which are its only field that is derived from the spec.
+func IsRules(child *children.Child, path fieldpath.Path) bool {
+	if !child.Object.Row().IsEntrance {
+		return false
+	}
+	source, exists := child.Source(path)
+	return exists && !source.Copied
+}
+
+// adviceByHand says how the user can keep a live value that FindEdit cannot copy. It returns "" if no way is known.
+func (k *Kept) adviceByHand(child *children.Child, field ownership.FieldConflict, options Options) string {
+	if IsRules(child, field.Conflicts[0].Path) {
+		return RulesAdvice
+	}
+	if k.checks > maxChecks || options.Unset {
+		return ""
+	}
+	edits := k.newConflict(k.Edited, child, field).copyLiveValue()
+	if len(edits) == 0 {
+		return ""
+	}
+	_, err := child.After(edits[0].Edited)
+	invalid, isInvalid := errors.AsType[*partial.InvalidError](err)
+	if !isInvalid {
+		return ""
+	}
+	var paths []string
+	for _, problem := range invalid.Problems {
+		paths = append(paths, problem.Path)
+	}
+	return fmt.Sprintf("The live value of %s does not fit the Application's %s. To keep the live value, put it into your manifest, "+
+		"and in the same edit remove or correct each field that does not fit", field.Field, strings.Join(paths, " and "))
+}

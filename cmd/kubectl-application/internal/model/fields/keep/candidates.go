@@ -1,0 +1,187 @@
+package keep
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+)
+
+// conflict generates the candidate edits of the spec for one conflicting field.
+type conflict struct {
+	application *unstructured.Unstructured
+	child       *children.Child
+	// all has every child of the Application. Only their live objects are up to date.
+	all   []*children.Child
+	field ownership.FieldConflict
+	// path is the conflicting field.
+	path fieldpath.Path
+	// excludedPath is the desired field that path excludes, such as httpGet for a live exec. It is nil if path itself is
+	// desired with another value.
+	excludedPath fieldpath.Path
+}
+
+func (k *Kept) newConflict(application *unstructured.Unstructured, child *children.Child, field ownership.FieldConflict) *conflict {
+	first := field.Conflicts[0]
+	return &conflict{application: application, child: child, all: k.all, field: field, path: first.Path, excludedPath: first.AgainstPath}
+}
+
+// candidates returns the edits that may end the conflict, the best first.
+func (c *conflict) candidates(options Options) iter.Seq[*Edit] {
+	return func(yield func(*Edit) bool) {
+		generators := []func() []*Edit{c.copyLiveValue, c.removeFromSpec}
+		if options.Unset {
+			generators = generators[1:]
+		} else if c.field.Conflicts[0].Owner().IsHorizontalPodAutoscaler() {
+			slices.Reverse(generators) // prefer unsetting, because the autoscaler will change the count again
+		}
+		for _, generate := range generators {
+			for _, edit := range generate() {
+				if !yield(edit) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// liveIn returns the live value of a field in any child, or nil.
+func (c *conflict) liveIn(object appobject.ID, path fieldpath.Path) any {
+	for _, child := range c.all {
+		if child.Object == object && child.Live != nil {
+			return ownership.ValueAt(child.Live.Object, path)
+		}
+	}
+	return nil
+}
+
+// affectedPaths returns the child's fields whose source in the spec may have to change: the conflicting field, and the
+// desired field that it excludes, if any.
+func (c *conflict) affectedPaths() []fieldpath.Path {
+	if c.excludedPath == nil || managedfields.IsWithin(c.path, c.excludedPath) {
+		return []fieldpath.Path{c.path}
+	}
+	return []fieldpath.Path{c.path, c.excludedPath}
+}
+
+// editSources calls do for each field of the spec that an affected path is copied from, with the path's live value. It returns
+// the edits that succeed.
+func (c *conflict) editSources(do func(source desired.Source, live any) (*Edit, error)) []*Edit {
+	var edits []*Edit
+	for _, path := range c.affectedPaths() {
+		source, exists := c.child.Source(path)
+		exists = exists && source.Held
+		if c.excludedPath == nil {
+			source, exists = desired.SourcesOf(c.child.App).ToSet(c.child.Object.GroupVersionKind().Kind, path)
+		}
+		if !exists || !source.Copied {
+			continue
+		}
+		if edit, err := do(source, c.child.LiveAt(path)); err == nil {
+			edits = append(edits, edit)
+		}
+	}
+	return edits
+}
+
+func (c *conflict) removeFromSpec() []*Edit {
+	return c.editSources(func(source desired.Source, _ any) (*Edit, error) { return dropForChild(c.application, c.child, source) })
+}
+
+func (c *conflict) copyLiveValue() []*Edit {
+	edits := c.editSources(func(source desired.Source, live any) (*Edit, error) {
+		if !source.Held {
+			return add(c.application, source, live)
+		}
+		edit, err := c.setForChild(source, live)
+		if err == nil {
+			c.dropDependents(edit)
+		}
+		return edit, err
+	})
+	if best := cmp.Or(c.replaceExcluded(), c.portEdit()); best != nil {
+		return append([]*Edit{best}, edits...)
+	}
+	return append(edits, c.addToSpec()...)
+}
+
+// replaceExcluded returns the edit that replaces a desired field with the live field that excludes it, such as one probe
+// handler with another. It returns nil if there is no such edit.
+func (c *conflict) replaceExcluded() *Edit {
+	if c.excludedPath == nil {
+		return nil
+	}
+	source, exists := c.child.Source(c.excludedPath)
+	excluding := excludingSubtree(c.path, c.excludedPath)
+	last := len(c.excludedPath) - 1
+	if !exists || !source.Held || len(excluding) != len(c.excludedPath) || !excluding[:last].Equals(c.excludedPath[:last]) {
+		return nil
+	}
+	steps := c.rekeyItem(source, excluding[last])
+	if c.excludedPath[last].Key == nil {
+		live := ownership.ValueAt(c.child.Live.Object, excluding)
+		if !source.Copied || live == nil || ownership.ValueAt(c.child.Live.Object, c.excludedPath) != nil {
+			return nil
+		}
+		// Add the new field first, because a removal also prunes the parents that become empty.
+		steps = []spec.Step{{Path: append(source.Path[:len(source.Path)-1].Copy(), excluding[last]), After: live}, {Path: source.Path}}
+	}
+	edit, err := edit(c.application, steps...)
+	if err != nil || len(steps) == 0 {
+		return nil
+	}
+	return edit
+}
+
+// excludingSubtree returns the subtree that must be removed because the field at path excludes the desired field
+// at excludedPath. For a field of a probe's handler, that is the whole handler.
+func excludingSubtree(path, excludedPath fieldpath.Path) fieldpath.Path {
+	common := 0
+	for common < len(path) && common < len(excludedPath) && path[common].Equals(excludedPath[common]) {
+		common++
+	}
+	switch common {
+	case 0:
+		return path // in another part of the object
+	case len(excludedPath):
+		return excludedPath
+	default:
+		return path[:common+1]
+	}
+}
+
+// addToSpec returns the edits that add the live value of a conflicting field that the spec does not set. If the spec has
+// other parts of the same short field, the value joins them. Otherwise the short form comes first, and the long form
+// follows for a CustomResourceDefinition that lacks the short field.
+func (c *conflict) addToSpec() (edits []*Edit) {
+	field, hasShortForm := spec.ShortFieldOf(c.child.App, c.path)
+	if !hasShortForm || c.excludedPath != nil || c.child.Object != appobject.Deployment {
+		return nil
+	}
+	source, exists := c.child.Source(c.path)
+	if !exists || source.Held {
+		return nil
+	}
+	short := spec.ShortPath(c.child.App, c.path)
+	paths := []fieldpath.Path{short, spec.LongPath(c.path)}
+	if ownership.ValueAt(c.application.Object, short[:2]) != nil {
+		paths = paths[:1]
+	} else if ownership.ValueAt(c.application.Object, spec.LongPath(field.Path)) != nil {
+		paths = paths[1:]
+	}
+	for _, source.Path = range paths {
+		if edit, err := add(c.application, source, c.child.LiveAt(c.path)); err == nil {
+			edits = append(edits, edit)
+		}
+	}
+	return edits
+}

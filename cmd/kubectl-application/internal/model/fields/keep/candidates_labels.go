@@ -1,0 +1,80 @@
+package keep
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+var commonLabelsPath = fieldpath.MakePathOrDie("spec", "labels")
+
+// labelPath returns the path in a child of the label that a field of spec.labels sets.
+func labelPath(source desired.Source) fieldpath.Path {
+	return slices.Concat(fieldpath.MakePathOrDie("metadata"), source.Path[1:])
+}
+
+// sharers returns the other children that get a label from the same field of the spec as this child.
+func sharers(child *children.Child, source desired.Source) (others []appobject.ID) {
+	if !managedfields.IsWithin(source.Path, commonLabelsPath) {
+		return nil
+	}
+	sources := desired.SourcesOf(child.App)
+	for _, object := range children.Objects {
+		other, exists := sources.Of(object.GroupVersionKind().Kind, labelPath(source))
+		if object != child.Object && exists && object.Row().Wanted(child.App) && other.Path.Equals(source.Path) {
+			others = append(others, object)
+		}
+	}
+	return others
+}
+
+// ownLabel returns the place in the spec that overrides a field of spec.labels for one child.
+func ownLabel(object appobject.ID, source desired.Source) (fieldpath.Path, error) {
+	switch object {
+	case appobject.Deployment:
+		return spec.LongPath(labelPath(source)), nil
+	case appobject.Service:
+		return slices.Concat(fieldpath.MakePathOrDie("spec", "serviceLabels"), source.Path[len(commonLabelsPath):]), nil
+	default:
+		return nil, fmt.Errorf("only %s sets that label of the %s", words.Path(source.Path), object)
+	}
+}
+
+// setForChild is like set, but changes spec.labels only if all children that get the label have the value already.
+func (c *conflict) setForChild(source desired.Source, value any) (*Edit, error) {
+	if !slices.ContainsFunc(sharers(c.child, source), func(other appobject.ID) bool { return c.liveIn(other, labelPath(source)) != value }) {
+		return set(c.application, source, value)
+	}
+	var err error
+	source.Path, err = ownLabel(c.child.Object, source)
+	if err != nil {
+		return nil, err
+	}
+	return add(c.application, source, value)
+}
+
+// dropForChild is like drop, but the other children keep a label that leaves spec.labels.
+func dropForChild(application *unstructured.Unstructured, child *children.Child, source desired.Source) (*Edit, error) {
+	edit, err := drop(application, source)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range sharers(child, source) {
+		place, err := ownLabel(other, source)
+		if err != nil {
+			return nil, err
+		}
+		edit.applyStep(spec.Step{Path: place, After: ownership.ValueAt(application.Object, source.Path)})
+	}
+	return edit, nil
+}

@@ -1,0 +1,173 @@
+package keep
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+)
+
+// FindEdit searches by trial. The type conflict proposes candidate edits of the spec, and Kept accepts the first candidate
+// with which the operator's plan no longer has the conflict. Three examples:
+//
+//	spec                    live Deployment          first candidate
+//	image: v1               v2, from a hotfix        set image to v2 (copyLiveValue)
+//	replicas: 3             20, from an autoscaler   remove replicas (removeFromSpec)
+//	livenessProbe.httpGet   exec, from a hotfix      add exec, and remove httpGet (replaceExcluded)
+
+// Options holds the options of FindEdit.
+type Options struct {
+	// Unset removes the fields from the spec, which leaves them to their owners. By default the spec gets the live
+	// values.
+	Unset bool
+	// DryRunEdit, if not nil, returns the Application that the API server would store for an edit, or an error if the
+	// edit is invalid.
+	DryRunEdit func(*unstructured.Unstructured) (*unstructured.Unstructured, error)
+	// DryRunApply, if not nil, sends the dry runs of the children's applies. See children.Child.DryRunApply.
+	DryRunApply func(*unstructured.Unstructured) error
+}
+
+// Kept is the result of FindEdit: the edit of the spec, and the conflicts that remain.
+type Kept struct {
+	Edit
+	// Unresolved lists the conflicting fields that no edit of the spec can resolve.
+	Unresolved []Unresolved
+	// ByHand says, for some unresolved fields, how the user can keep the live value.
+	ByHand map[Unresolved]string
+
+	checks int
+	all    []*children.Child
+}
+
+// Unresolved identifies a conflicting field that FindEdit could not resolve.
+type Unresolved struct {
+	Object appobject.ID
+	Field  string
+}
+
+// FindEdit returns the edit of the spec that ends the selected conflicts and preserves their live values. It accepts a step
+// only if the operator's own planning code confirms that the step ends the conflict.
+func FindEdit(
+	application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, options Options,
+) (*Kept, error) {
+	k := &Kept{Edit: Edit{Edited: application}, ByHand: map[Unresolved]string{}, all: all}
+	for _, child := range all {
+		withDryRun := *child
+		withDryRun.DryRunApply = options.DryRunApply
+		if err := k.resolveChild(&withDryRun, selection, options); err != nil {
+			return nil, err
+		}
+	}
+	return k, nil
+}
+
+// maxChecks limits how many candidate edits FindEdit checks, because each check plans a child again and may send dry runs.
+// Conflicts that remain at the limit are reported in Kept.Unresolved.
+const maxChecks = 100
+
+// resolveChild ends a child's selected conflicts: first together, and then the remaining ones one by one.
+func (k *Kept) resolveChild(child *children.Child, selection *children.Selection, options Options) error {
+	var triedAlone []string
+	for isFirst := true; ; isFirst = false {
+		var err error
+		child, err = child.After(k.Edited)
+		if err != nil {
+			return err
+		}
+		conflicting, err := selection.Conflicts(child)
+		if err != nil {
+			return err
+		}
+		conflicting = slices.DeleteFunc(conflicting, func(c ownership.FieldConflict) bool { return slices.Contains(triedAlone, c.Field) })
+		if isFirst && k.resolveBatch(child, conflicting, options) {
+			continue
+		}
+		resolved := false
+		for _, field := range conflicting {
+			triedAlone = append(triedAlone, field.Field)
+			resolved = k.resolveOne(child, field, options)
+			if resolved {
+				break // plan again, because the edit may have ended other conflicts too
+			}
+			left := Unresolved{child.Object, field.Field}
+			k.Unresolved = append(k.Unresolved, left)
+			k.ByHand[left] = k.adviceByHand(child, field, options)
+		}
+		if !resolved {
+			return k.unsetShared(child, selection, options)
+		}
+	}
+}
+
+// resolveBatch tries to end several conflicts with one edit, made of the best candidate for each field, because
+// checking it costs no more than checking one field. If that fails, it tries each half. It reports whether any conflict
+// was ended.
+func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConflict, options Options) bool {
+	if len(fields) < 2 {
+		return false
+	}
+	combined := &Edit{Edited: k.Edited}
+	tried := make([]string, 0, len(fields))
+	for _, field := range fields {
+		for edit := range k.newConflict(combined.Edited, child, field).candidates(options) {
+			combined = &Edit{Edited: edit.Edited, Steps: append(combined.Steps, edit.Steps...)}
+			tried = append(tried, field.Field)
+			break
+		}
+	}
+	if len(tried) == 0 {
+		return false
+	}
+	if k.endsConflicts(child, combined, options, tried...) {
+		k.add(combined)
+		return true
+	}
+	half := len(fields) / 2
+	first := k.resolveBatch(child, fields[:half], options)
+	return k.resolveBatch(child, fields[half:], options) || first
+}
+
+// resolveOne applies the first candidate edit that ends a field's conflict, and reports whether there was one.
+func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, options Options) bool {
+	for edit := range k.newConflict(k.Edited, child, field).candidates(options) {
+		if k.endsConflicts(child, edit, options, field.Field) {
+			k.add(edit)
+			return true
+		}
+	}
+	return false
+}
+
+// endsConflicts reports whether an edit ends the conflicts on the fields. It also checks the Application that the API
+// server would store, because an older CustomResourceDefinition or a policy may drop the change.
+func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options Options, fields ...string) bool {
+	k.checks++
+	if k.checks > maxChecks {
+		return false
+	}
+	if !isResolved(child, edit.Edited, fields) {
+		return false
+	}
+	if options.DryRunEdit == nil {
+		return true
+	}
+	stored, err := options.DryRunEdit(edit.Edited)
+	return err == nil && edit.survivesIn(stored) && isResolved(child, stored, fields)
+}
+
+// isResolved reports whether, under an edited Application, the child is still desired and none of the fields conflicts.
+func isResolved(child *children.Child, edited *unstructured.Unstructured, fields []string) bool {
+	child, err := child.After(edited)
+	if err != nil || child.Intent == nil {
+		return false
+	}
+	plan, err := child.Plan()
+	return err == nil && !slices.ContainsFunc(plan.Conflicts, func(o ownership.Conflict) bool { return slices.Contains(fields, o.Field) })
+}
+
+func (k *Kept) add(edit *Edit) {
+	k.Edited, k.Steps = edit.Edited, append(k.Steps, edit.Steps...)
+}

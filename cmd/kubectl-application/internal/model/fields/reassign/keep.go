@@ -1,0 +1,81 @@
+package reassign
+
+import (
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+)
+
+// Keep plans the patch that copies the live values of the selected fields into the spec.
+func Keep(s *snapshot.State, selection *children.Selection, options keep.Options) (*Change, error) {
+	kept, err := keep.FindEdit(s.Application, s.Children, selection, options)
+	if err != nil {
+		return nil, err
+	}
+	ofStatus, err := statusConflicts(s, selection)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range ofStatus {
+		kept.Unresolved = append(kept.Unresolved, keep.Unresolved{Object: c.Object, Field: c.Field})
+	}
+	application := &children.Child{Object: appobject.Application, App: s.App, Live: s.Application}
+	return &Change{Verb: VerbKeep, Child: application, After: application, Kept: kept}, nil
+}
+
+// KeepAll plans the keep command's edit of the spec, together with the changes that move the claims on the kept fields.
+// The result starts with the earlier changes, which are sent first.
+func KeepAll(ctx context.Context, c *kube.Client, s *snapshot.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
+	kept, err := Keep(s, selection, keep.Options{
+		Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c),
+	})
+	if err != nil {
+		return nil, err
+	}
+	var claims []*Change
+	if !unset {
+		claims, err = afterKeep(s, selection, kept, earlier)
+	}
+	if deploytools.GitOps(s.Application) != nil {
+		// Once the spec has the value, an operator under hotfixPolicy Absorb or with --one-time-field-managers would
+		// drop the claim before it can be moved.
+		return slices.Concat(earlier, claims, []*Change{kept}), err
+	}
+	return slices.Concat(earlier, []*Change{kept}, claims), err
+}
+
+// dryRunEdit returns a function that sends an edit of the Application as a dry run, and returns the object that would
+// be stored. The function returns an error only if the edit is invalid.
+func dryRunEdit(
+	ctx context.Context, c *kube.Client, application *unstructured.Unstructured,
+) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+		response, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
+		err := c.DryRunPatch(ctx, response, patch, kube.PluginManager)
+		switch {
+		case err == nil:
+			return response, nil
+		case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
+			return nil, err
+		}
+		return edited, nil // the real patch reports any other error
+	}
+}
+
+// dryRunApply returns a function that sends an apply of the operator as a dry run.
+func dryRunApply(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) error {
+	return func(object *unstructured.Unstructured) error {
+		return c.DryRunApply(ctx, wire.NewConfiguration(object, object), operator.Name)
+	}
+}

@@ -1,0 +1,68 @@
+package reassign
+
+import (
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+)
+
+// "keep --unset" removes a field from the spec only if its value stays in the Deployment. Otherwise it fails.
+func TestKeepCommandWithUnsetNeverLosesLiveValue(t *testing.T) {
+	const initial = `{image: ours, replicas: 3, args: [ours], env: [{name: A, value: ours}], resources: {limits: {cpu: "1"}}}`
+	for name, tc := range map[string]struct {
+		field string
+		owner string
+		lost  string
+	}{
+		"field that only the operator owns":             {field: app + ".resources.limits.cpu", lost: app + ".resources.limits.cpu"},
+		"shared field":                                  {field: app + ".args", owner: "spec: {template: {spec: {containers: [{name: app, args: [ours]}]}}}"},
+		"shared list item":                              {field: app + `.env[name="A"]`, owner: "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ours}]}]}}}"},
+		"list item of which only the key is shared":     {field: app + `.env[name="A"]`, owner: "spec: {template: {spec: {containers: [{name: app, env: [{name: A}]}]}}}", lost: variable},
+		"replica count, which is handed over":           {field: replicas},
+		"field shared with the operator's Update entry": {field: app + ".args", owner: v1alpha1.FieldManager, lost: app + ".args"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := childtest.New(t)
+			w.Reconcile(initial)
+			switch tc.owner {
+			case "":
+			case v1alpha1.FieldManager:
+				w.Update(tc.owner, func(content map[string]any) {
+					containers, _, _ := unstructured.NestedSlice(content, "spec", "template", "spec", "containers")
+					containers[0].(map[string]any)["args"] = []any{"other"}
+					_ = unstructured.SetNestedSlice(content, containers, "spec", "template", "spec", "containers")
+				})
+				w.Update(tc.owner, func(content map[string]any) {
+					containers, _, _ := unstructured.NestedSlice(content, "spec", "template", "spec", "containers")
+					containers[0].(map[string]any)["args"] = []any{"ours"}
+					_ = unstructured.SetNestedSlice(content, containers, "spec", "template", "spec", "containers")
+				})
+			default:
+				w.Overwrite("helm", tc.owner)
+			}
+			child := w.Child(initial)
+			content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(child.App)
+			if err != nil {
+				t.Fatal(err)
+			}
+			s := &snapshot.State{App: child.App, Application: &unstructured.Unstructured{Object: content}, Children: []*children.Child{child}}
+			change, err := Keep(s, childtest.Select(tc.field), keep.Options{Unset: true})
+			switch {
+			case tc.lost != "":
+				if err == nil || !strings.HasPrefix(err.Error(), "only the operator owns "+tc.lost+" of deployment/web") {
+					t.Errorf("got %v, want an error about the lost value", err)
+				}
+			case err != nil || len(change.Kept.Steps) != 1:
+				t.Errorf("not removed from the spec: %+v, %v", change, err)
+			}
+		})
+	}
+}

@@ -1,0 +1,224 @@
+package conversion
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+)
+
+// deploymentControllerPrefix starts the keys of the annotations that the Deployment controller writes.
+const deploymentControllerPrefix = "deployment.kubernetes.io/"
+
+// target returns the fields of an object that the Application must reproduce, normalized like the operator's own apply
+// configurations.
+func (c *converter) target(kind *desired.Kind, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	name := kind.Kind + " " + object.GetName()
+	normal, err := normalized(c, kind, name, c.userFields(kind, object))
+	if err != nil {
+		adviseMerging(err)
+		return nil, fmt.Errorf("%s cannot be applied as it is: %w", name, err)
+	}
+	return normal, nil
+}
+
+// adviseMerging corrects the advice for repeated list entries, which is meant for a spec. In an existing object, a client-side
+// apply that removes one of two such entries deletes both.
+func adviseMerging(err error) {
+	invalid, isInvalid := errors.AsType[*partial.InvalidError](err)
+	if !isInvalid {
+		return
+	}
+	const merge = "merge them into one entry, and write the object with kubectl replace, because kubectl apply would delete both"
+	for i, problem := range invalid.Problems {
+		cause, isRepeated := strings.CutSuffix(problem.Message, ": remove one")
+		switch {
+		case isRepeated && strings.Contains(problem.Path, ".ports[containerPort="):
+			// With the cause, this message would be cut off.
+			invalid.Problems[i].Message = "duplicate entry: first point Services, probes and other users of the two ports at the name that stays. Then " + merge
+		case isRepeated:
+			invalid.Problems[i].Message = cause + ": " + merge
+		}
+	}
+}
+
+func normalized(c *converter, kind *desired.Kind, name string, content map[string]any) (*unstructured.Unstructured, error) {
+	encoded, err := json.Marshal(content)
+	if err != nil {
+		return nil, err
+	}
+	object, err := partial.Parse(c.types, *kind, name, encoded)
+	if err != nil {
+		return nil, err
+	}
+	identity := &unstructured.Unstructured{}
+	identity.SetGroupVersionKind(kind.GroupVersionKind)
+	config, err := object.MergeOver(identity)
+	if err != nil {
+		return nil, err
+	}
+	intent, err := ownership.NewIntent(c.types, managedfields.Applier(v1alpha1.FieldManager), config)
+	if err != nil {
+		return nil, err
+	}
+	return intent.Object(), nil
+}
+
+// userFields returns an object's content without the fields that the API server and controllers have written.
+func (c *converter) userFields(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
+	metadata := map[string]any{"name": object.GetName()}
+	if labels := c.labels(kind, object); len(labels) > 0 {
+		metadata["labels"] = labels
+	}
+	if annotations := c.annotations(object.GetAnnotations()); len(annotations) > 0 {
+		metadata["annotations"] = annotations
+	}
+	content := map[string]any{
+		"apiVersion": kind.GroupVersion().String(), "kind": kind.Kind, "metadata": metadata,
+		"spec": object.DeepCopy().Object["spec"],
+	}
+	c.omitControllerFields(kind, managedfields.Recorded(object), content)
+	switch kind {
+	case desired.DeploymentKind:
+		c.cleanDeployment(content)
+	case desired.ServiceKind:
+		c.cleanService(object, content)
+	}
+	return content
+}
+
+func (c *converter) labels(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
+	remainder := map[string]any{}
+	for key, value := range object.GetLabels() {
+		switch {
+		case key == v1alpha1.LabelInstance && deploytools.HasArgoCDInstanceLabel(object):
+		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
+			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. An Application cannot set this label, but an adopted %[1]s keeps it.",
+				kind.Kind, key, value)
+		case !deploytools.IsMark(key, value):
+			remainder[key] = value
+		}
+	}
+	return remainder
+}
+
+func (c *converter) annotations(all map[string]string) map[string]any {
+	remainder := map[string]any{}
+	for key, value := range all {
+		switch {
+		case key == corev1.LastAppliedConfigAnnotation, key == v1alpha1.AnnotationAdopt, strings.HasPrefix(key, deploymentControllerPrefix):
+		case !deploytools.IsMark(key, value):
+			remainder[key] = value
+		}
+	}
+	return remainder
+}
+
+func (c *converter) cleanDeployment(content map[string]any) {
+	// A pod template has no creation time, but Go clients write the field as null.
+	unstructured.RemoveNestedField(content, "spec", "template", "metadata", "creationTimestamp")
+	omitTemplateHash(content)
+	pod, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "template", "spec")
+	spec, _ := pod.(map[string]any)
+	if spec["serviceAccount"] == spec["serviceAccountName"] {
+		delete(spec, "serviceAccount") // a deprecated alias, which the API server fills in
+	}
+	for _, container := range slices.Concat(items(spec["initContainers"]), items(spec["containers"])) {
+		withoutProtocol(items(container["ports"]))
+		c.omitReloaderVariables(container)
+	}
+}
+
+// omitTemplateHash removes the pod label that the Deployment controller overwrites, unless the selector needs it.
+func omitTemplateHash(deployment map[string]any) {
+	const label = appsv1.DefaultDeploymentUniqueLabelKey
+	_, isSelected, _ := unstructured.NestedString(deployment, "spec", "selector", "matchLabels", label)
+	expressions, _, _ := unstructured.NestedFieldNoCopy(deployment, "spec", "selector", "matchExpressions")
+	if !isSelected && !slices.ContainsFunc(items(expressions), func(e map[string]any) bool { return e["key"] == label }) {
+		unstructured.RemoveNestedField(deployment, "spec", "template", "metadata", "labels", label)
+	}
+}
+
+// cleanService removes the values that the API server allocated, which have no owner. Values that a user chose stay.
+// The node ports of a NodePort Service always stay, because clients may depend on them. So do the IP families if no owners are recorded.
+func (c *converter) cleanService(object *unstructured.Unstructured, content map[string]any) {
+	serviceSpec, ok := content["spec"].(map[string]any)
+	if !ok {
+		return
+	}
+	// The operator always sets type and targetPort, so fill in their defaults.
+	if serviceSpec["type"] == nil {
+		serviceSpec["type"] = string(corev1.ServiceTypeClusterIP)
+	}
+	// These fields have no effect in a Service of another type, and the operator would warn about them.
+	delete(serviceSpec, "externalName")
+	if serviceSpec["type"] != string(corev1.ServiceTypeLoadBalancer) {
+		delete(serviceSpec, "loadBalancerIP")
+	}
+	ports := items(serviceSpec["ports"])
+	withoutProtocol(ports)
+	for _, port := range ports {
+		if port["targetPort"] == nil && serviceSpec["clusterIP"] != corev1.ClusterIPNone {
+			port["targetPort"] = port["port"]
+		}
+	}
+	if object.GetUID() == "" {
+		return // a manifest from a file has no allocated values
+	}
+	allocated := []string{"clusterIP", "clusterIPs", "healthCheckNodePort"}
+	if len(object.GetManagedFields()) > 0 {
+		allocated = append(allocated, "ipFamilies")
+	} else if c.form == spec.ShortForm && serviceSpec["clusterIP"] != corev1.ClusterIPNone {
+		c.note("service", "The Service has no managedFields, so its clusterIP and the node ports of a load balancer count as allocated, "+
+			"and are left out. If you have chosen them, add them to spec.service. "+
+			"Any ipFamilies are kept; remove them if the cluster has chosen them.")
+	}
+	isOwned := c.isOwned(object)
+	for _, field := range allocated {
+		if serviceSpec[field] != corev1.ClusterIPNone && !isOwned(field) {
+			delete(serviceSpec, field)
+		}
+	}
+	for _, port := range ports {
+		switch {
+		case port["nodePort"] == nil, isOwned("ports", portKey(port), "nodePort"):
+		case serviceSpec["type"] == string(corev1.ServiceTypeNodePort):
+			c.note("service", "Node port %v is kept, because clients may depend on it. Remove it if any port will do.", port["nodePort"])
+		default:
+			delete(port, "nodePort")
+		}
+	}
+}
+
+// isOwned returns a function that reports whether any manager owns a path within the spec of a live object.
+func (c *converter) isOwned(object *unstructured.Unstructured) func(path ...any) bool {
+	managed, _ := managedfields.Parse(object.GetManagedFields()) // an entry that cannot be parsed owns no field
+	return func(path ...any) bool {
+		field := fieldpath.MakePathOrDie(append([]any{"spec"}, path...)...)
+		return slices.ContainsFunc(managed, func(entry managedfields.Entry) bool { return entry.Fields.Has(field) })
+	}
+}
+
+// portKey returns the list key of a Service port: its number and protocol.
+func portKey(port map[string]any) *value.FieldList {
+	protocol := port["protocol"]
+	if protocol == nil {
+		protocol = string(corev1.ProtocolTCP)
+	}
+	return fieldpath.KeyByFields("port", port["port"], "protocol", protocol)
+}

@@ -1,0 +1,76 @@
+package importing
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/kustomize"
+)
+
+// orphanAdvice explains the deletionPolicy. Without it, "git revert" or "helm rollback" would delete the adopted objects.
+const orphanAdvice = "Keep deletionPolicy: Orphan for now. Without it, deleting the Application deletes the workload, " +
+	"as does a revert or a helm rollback to before the adoption. " +
+	"Change it to Delete once you will no longer revert, or the workload keeps running when you retire it."
+
+const pruningAdvice = "Argo CD must prune in the background, or it can still delete the workload."
+
+const snapshotAdvice = "The Application is a snapshot of a Helm chart's output, so the chart's values will no longer reach the adopted objects. " +
+	"If you still use the chart, do not adopt the objects with this command, but follow " + deploytools.HelmPage + "."
+
+// kustomizeAdvice is always printed, because kustomize leaves no trace in an object.
+const kustomizeAdvice = "If kustomize builds these objects, do not commit the import of a live object or of an overlay. " +
+	"Convert the base, and adopt under the live name: see " + kustomize.Page + "."
+
+// runningAdvice has no command, because a file can differ from the live objects in its names, values and Services.
+const runningAdvice = "If a Deployment is already running, do not just deploy this output in its place: that can delete its pods or its Service. " +
+	"Follow deploy/docs/adopt.md, or the page that it names for your tool."
+
+// Advice returns the lines that apply to all new Applications alike, and are therefore not comments in each of them. The long
+// form has those comments, because its document does not change between releases.
+func (pl *Planner) Advice(plans []*Plan) []string {
+	converted := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Exists || p.Err != nil })
+	var lines []string
+	isFromChart := slices.ContainsFunc(converted, (*Plan).IsFromChart)
+	if isFromChart {
+		lines = append(lines, snapshotAdvice)
+	}
+	if len(converted) == 0 || pl.Form == spec.LongForm {
+		return lines
+	}
+	lines = append(lines, orphanAdvice, pruningAdvice)
+	if !isFromChart {
+		lines = append(lines, kustomizeAdvice)
+	}
+	if !pl.FromFiles || pl.Adopt {
+		return lines
+	}
+	return append(lines, runningAdvice)
+}
+
+// IsFromChart reports whether Helm has rendered the Deployment, or a live object of the plan.
+func (p *Plan) IsFromChart() bool {
+	return deploytools.Helm.Tracks(p.deployment) || slices.ContainsFunc(p.Live, func(live *unstructured.Unstructured) bool { return deploytools.Helm.Tracks(live) })
+}
+
+// addAdvice adds the notes whose place depends on the form either to the document or to the plan.
+func (pl *Planner) addAdvice(p *Plan, result *conversion.Result) {
+	if pl.Form == spec.ShortForm {
+		result.Notes = append(result.Notes, result.Computed...)
+		if p.Client == nil {
+			_, p.NewLabels = p.newLabels(result.App)
+		}
+		return
+	}
+	p.Notes = result.Computed
+	if p.Client == nil {
+		notes, _ := p.newLabels(result.App)
+		result.Notes = append(result.Notes, notes...)
+	}
+	if pl.FromFiles && !pl.Adopt {
+		result.Notes = append(result.Notes, conversion.Note{Text: runningAdvice})
+	}
+}

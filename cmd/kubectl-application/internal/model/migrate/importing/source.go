@@ -1,0 +1,222 @@
+package importing
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
+)
+
+// Source is a Deployment to import, with its Services.
+type Source struct {
+	Name       string
+	deployment *unstructured.Unstructured
+	// service becomes part of the Application, and may be nil. otherServices select the same pods.
+	service       *unstructured.Unstructured
+	otherServices []*unstructured.Unstructured
+	// namedService is the Service that an argument has chosen, or nil.
+	namedService *unstructured.Unstructured
+	// optionalCandidates are the objects of the optional kinds, and optionalChildren those that become part of the Application.
+	optionalCandidates, optionalChildren []*unstructured.Unstructured
+	// services lists all Services of the namespace. It is set only if all Deployments are imported.
+	services []*unstructured.Unstructured
+	// included lists the objects that the conversion has put into the Application. excluded is the Service that it could
+	// not express, and obstacles has the reason for each optional object that it left out.
+	included  []*unstructured.Unstructured
+	excluded  *unstructured.Unstructured
+	obstacles map[*unstructured.Unstructured]string
+	// current is the Deployment in the cluster. It is the manifest if the cluster lacks the Deployment, or was not read.
+	current *unstructured.Unstructured
+	// scaler names the controller that manages the replica count. It is empty if users do.
+	scaler string
+	// Warning explains why the Application may contain server defaults.
+	Warning string
+	// Err is the reason why the import failed. It does not stop the import of other Deployments.
+	Err error
+}
+
+// Reference names the Deployment as TYPE/NAME.
+func (s *Source) Reference() string { return "deployment/" + s.Name }
+
+// Arguments returns the arguments with which an import from the cluster selects the same Deployment and Service.
+func (s *Source) Arguments() []string {
+	if s.namedService != nil {
+		return []string{s.Reference(), "service/" + s.namedService.GetName()}
+	}
+	return []string{s.Reference()}
+}
+
+// checkNamedService fails if an existing Application lacks the named Service, although a first import would have included it.
+func (s *Source) checkNamedService(app *v1alpha1.Application) error {
+	if s.namedService == nil || !conversion.CanBeChild(s.namedService) {
+		return nil
+	}
+	if app.Spec.Expose != "" && app.ServiceName() == s.namedService.GetName() {
+		return nil
+	}
+	return fmt.Errorf("the Application %s exists without service/%s, and an import changes no Application: omit that argument, "+
+		"and keep the Service's manifest", s.Name, s.namedService.GetName())
+}
+
+// Autoscalers lists the autoscalers in a Deployment's namespace.
+type Autoscalers func(deployment *unstructured.Unstructured) []*unstructured.Unstructured
+
+// FromCluster reads the named Deployments, one Deployment and a named Service, or without arguments all Deployments of
+// the namespace. The warnings name the optional kinds that could not be listed.
+func FromCluster(ctx context.Context, c *kube.Client, args []string, autoscalers Autoscalers) (sources []*Source, warnings []string, err error) {
+	sources, err = readSources(ctx, c, args)
+	if err != nil {
+		return nil, nil, err
+	}
+	optional, warnings := listOptional(ctx, c)
+	deployments := sync.OnceValue(func() []*unstructured.Unstructured {
+		all, _ := c.All(ctx, appobject.Deployment.GroupVersionKind()) // without them, a Service with another name is left out
+		return all
+	})
+	for _, s := range sources {
+		if s.Err == nil {
+			s.optionalCandidates = optional
+			s.findRenamedService(deployments)
+			s.findScaler(s.deployment, autoscalers(s.deployment))
+		}
+	}
+	return sources, warnings, nil
+}
+
+// findScaler leaves the replica count out of the import if a controller manages it in the current Deployment.
+func (s *Source) findScaler(current *unstructured.Unstructured, autoscalers []*unstructured.Unstructured) {
+	s.current = current
+	s.scaler = cmp.Or(s.scaler, conversion.Scaler(current, autoscalers))
+	if s.scaler != "" {
+		s.deployment = conversion.WithoutReplicas(s.deployment)
+	}
+}
+
+// readCurrent reads the live Deployment of a manifest, because only that object shows the tools that write to it.
+func (s *Source) readCurrent(ctx context.Context, c *kube.Client) error {
+	live, err := readDeployment(ctx, c, s.Name)
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	s.findScaler(live, nil)
+	return nil
+}
+
+func readSources(ctx context.Context, c *kube.Client, args []string) ([]*Source, error) {
+	if len(args) == 2 && strings.Contains(args[1], "/") {
+		if second, err := c.Resolve(args[1]); err == nil && second.Kind == appobject.Service.GroupVersionKind() {
+			deployment, err := readDeployment(ctx, c, args[0])
+			if err != nil {
+				return nil, err
+			}
+			service, err := c.Read(ctx, second)
+			return []*Source{{Name: deployment.GetName(), deployment: deployment, service: service, namedService: service, Err: err}}, nil
+		}
+	}
+	services, err := c.All(ctx, appobject.Service.GroupVersionKind())
+	if err != nil {
+		return nil, err
+	}
+	var sources []*Source
+	if len(args) == 0 {
+		deployments, err := c.All(ctx, appobject.Deployment.GroupVersionKind())
+		for _, deployment := range deployments {
+			s := newSource(deployment, services)
+			s.services, sources = services, append(sources, s)
+		}
+		return sources, err
+	}
+	for _, arg := range args {
+		switch deployment, err := readDeployment(ctx, c, arg); {
+		case err != nil:
+			sources = append(sources, &Source{Name: arg[strings.LastIndex(arg, "/")+1:], Err: err})
+		case !slices.ContainsFunc(sources, func(s *Source) bool { return s.Err == nil && s.Name == deployment.GetName() }):
+			sources = append(sources, newSource(deployment, services))
+		}
+	}
+	return sources, nil
+}
+
+// readDeployment reads the Deployment that NAME or TYPE/NAME refers to.
+func readDeployment(ctx context.Context, c *kube.Client, arg string) (*unstructured.Unstructured, error) {
+	kind := appobject.Deployment.GroupVersionKind()
+	if !strings.Contains(arg, "/") {
+		return c.Read(ctx, kube.Reference{Kind: kind, Name: arg})
+	}
+	reference, err := c.Resolve(arg)
+	if err != nil {
+		return nil, err
+	}
+	if reference.Kind != kind {
+		return nil, fmt.Errorf("%q is a %s: name a Deployment, as NAME or deployment/NAME", arg, reference.Kind.Kind)
+	}
+	return c.Read(ctx, reference)
+}
+
+// newSource finds the Services that select a Deployment's pods. The one with the Deployment's name joins the Application.
+func newSource(deployment *unstructured.Unstructured, services []*unstructured.Unstructured) *Source {
+	s := &Source{Name: deployment.GetName(), deployment: deployment}
+	pods := labelsAt(deployment, "spec", "template", "metadata", "labels")
+	for _, service := range services {
+		selector := labelsAt(service, "spec", "selector")
+		switch {
+		case !appobject.SameNamespace(service, deployment):
+		case len(selector) == 0 || !labels.SelectorFromSet(selector).Matches(pods):
+		case service.GetName() == deployment.GetName():
+			s.service = service
+		default:
+			s.otherServices = append(s.otherServices, service)
+		}
+	}
+	return s
+}
+
+// isApplication reports whether an owner is the Application of this Deployment.
+func (s *Source) isApplication(owner *metav1.OwnerReference) bool {
+	return owner.Kind == v1alpha1.Kind && owner.Name == s.Name
+}
+
+// findRenamedService includes a Service whose name differs from the Deployment's, if it is the only Service that
+// selects the Deployment's pods, and it selects no other Deployment's.
+func (s *Source) findRenamedService(deployments func() []*unstructured.Unstructured) {
+	if s.service != nil || len(s.otherServices) != 1 {
+		return
+	}
+	if owner := metav1.GetControllerOf(s.otherServices[0]); owner != nil && !s.isApplication(owner) {
+		return
+	}
+	selected := 0
+	for _, deployment := range deployments() {
+		if other := newSource(deployment, s.otherServices); other.service != nil || len(other.otherServices) > 0 {
+			selected++
+		}
+	}
+	if selected == 1 {
+		s.service, s.otherServices = s.otherServices[0], nil
+	}
+}
+
+// labelsAt reads labels as the API server does: a null value is the empty string.
+func labelsAt(object *unstructured.Unstructured, path ...string) labels.Set {
+	content, _, _ := unstructured.NestedMap(object.Object, path...)
+	set := labels.Set{}
+	for key, value := range content {
+		set[key], _ = value.(string)
+	}
+	return set
+}

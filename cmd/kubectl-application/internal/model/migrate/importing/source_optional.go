@@ -1,0 +1,90 @@
+package importing
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/crd"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
+)
+
+// listOptional lists the objects that could be imported as optional children. It returns a warning for each kind that
+// cannot be listed.
+func listOptional(ctx context.Context, c *kube.Client) (all []*unstructured.Unstructured, warnings []string) {
+	for _, row := range desired.Table {
+		if row.Import == nil {
+			continue
+		}
+		found, err := c.All(ctx, row.Kind.GroupVersionKind)
+		all = append(all, found...)
+		if err != nil {
+			warnings = append(warnings, fmt.Sprintf("no %s is imported: %v", row.Kind.Kind, err))
+		}
+	}
+	return all, warnings
+}
+
+// isOptional reports whether a manifest can be imported as an optional child. It must have the operator's API version
+// of the kind, because only the API server can convert versions.
+func isOptional(object *unstructured.Unstructured) bool {
+	row := desired.RowOf(object.GetKind())
+	return row != nil && row.Import != nil && row.Kind.GroupVersionKind == object.GroupVersionKind()
+}
+
+// tryImport adds an object to app through the Import function of its row in desired.Table. It reports whether the
+// object belongs to the Deployment, and the reason if it cannot be imported.
+func (s *Source) tryImport(app *v1alpha1.Application, object *unstructured.Unstructured) (belongs bool, obstacle string) {
+	row, deployment := desired.RowOf(object.GetKind()), &appsv1.Deployment{}
+	live := row.Kind.New()
+	deployment.Spec.Template.Labels = labelsAt(s.deployment, "spec", "template", "metadata", "labels")
+	if !appobject.SameNamespace(object, s.deployment) || runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, live) != nil {
+		return false, ""
+	}
+	return row.Import(app, deployment, live)
+}
+
+// has reports whether an object of an optional kind belongs to the Deployment.
+func (s *Source) has(object *unstructured.Unstructured) bool {
+	belongs, _ := s.tryImport(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: s.Name}}, object)
+	return belongs
+}
+
+// addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
+func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) error {
+	s.optionalChildren, s.obstacles = nil, map[*unstructured.Unstructured]string{}
+	for _, object := range s.optionalCandidates {
+		app := result.App.DeepCopy()
+		belongs, obstacle := s.tryImport(app, object)
+		if !belongs {
+			continue
+		}
+		unsupported, err := conversion.Unsupported(schema, app)
+		if err != nil {
+			return err
+		}
+		switch owner := metav1.GetControllerOf(object); {
+		case owner != nil && !s.isApplication(owner):
+			obstacle = "it is controlled by " + owner.Kind + " " + owner.Name
+		case object.GetName() != s.Name:
+			obstacle = "its name differs from the Deployment's"
+		case len(unsupported) > 0:
+			obstacle = crd.DescribeOlder(unsupported)
+		}
+		if obstacle == "" {
+			result.App, s.optionalChildren = app, append(s.optionalChildren, object)
+			continue
+		}
+		s.obstacles[object] = obstacle
+		result.Notes = append(result.Notes, conversion.LeftOut(object, obstacle))
+	}
+	return nil
+}

@@ -1,0 +1,144 @@
+package status
+
+import (
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// Screen holds the parts of a report that only people read. Together with the pods and the conflicts, they state each fact once.
+type Screen struct {
+	Verdict Verdict
+	// VerdictSince is when the condition that the verdict is about has last changed, or nil.
+	VerdictSince *metav1.Time
+	// OnlyOldPodsServe is set if no ready pod has the Deployment's current template.
+	OnlyOldPodsServe bool
+	// Explanations are the operator's messages that say more than the pods and the conflicts do.
+	Explanations []string
+	// OnRollout and OnService are two of the Explanations, or empty.
+	OnRollout, OnService string
+	Cautions             []conflicts.Caution
+	// NotableWarnings are the warnings that say more than the Cautions do.
+	NotableWarnings []Warning
+	// Rollback is the command that ends a failed release, unless it is the next command anyway.
+	Rollback string
+	// NotableEvents are the latest Events that are not about a state that the report would show itself.
+	NotableEvents []Event
+}
+
+func (d *diagnosis) screen(target shell.Target, s *snapshot.State, next *Next) Screen {
+	screen := Screen{
+		Verdict:          d.verdict(s),
+		VerdictSince:     d.sync.since,
+		OnlyOldPodsServe: s.Deployment != nil && onlyOldPodsServe(s),
+		NotableWarnings:  d.warnings,
+		OnRollout:        d.explainRollout(s),
+		OnService:        d.explainService(),
+		Rollback:         d.rollbackCommand(target, s, next),
+	}
+	screen.Explanations = d.explanations(s, screen.OnRollout, screen.OnService)
+	if ready := reported.CurrentCondition(s.App, v1alpha1.ConditionReady); ready != nil && d.sync.isInSync {
+		screen.VerdictSince = &ready.LastTransitionTime
+	}
+	if d.isAlsoUnreachable {
+		screen.VerdictSince = &d.reachable.LastTransitionTime
+	}
+	if d.main != noSource { // a field that is yielded as intended needs no decision
+		screen.Cautions = conflicts.Cautions(target, s, d.conflicts)
+	}
+	var added []fieldpath.Path
+	for _, caution := range screen.Cautions {
+		added = append(added, caution.Fields...)
+	}
+	if len(added) > 0 {
+		screen.NotableWarnings = warningsOf(target, s, d.conflicts, d.sync.isInSync, added...)
+	}
+	screen.NotableEvents = notableEvents(s, screen.Explanations)
+	return screen
+}
+
+func (d *diagnosis) explanations(s *snapshot.State, onRollout, onService string) []string {
+	messages := []string{onRollout}
+	hasMessage := !d.sync.isInSync || d.sync.reason == v1alpha1.ReasonFieldsMutated || d.sync.reason == v1alpha1.ReasonStatusContested
+	isShownAsConflicts := d.sync.reason == v1alpha1.ReasonFieldConflict && !conflicts.NeedsOperatorMessage(s, d.conflicts)
+	if hasMessage && !isShownAsConflicts {
+		messages = append(messages, d.sync.message)
+	}
+	if !isAmong(messages, onService) {
+		messages = append(messages, onService)
+	}
+	return slices.DeleteFunc(messages, func(message string) bool { return message == "" })
+}
+
+// explainRollout returns the part of the stored message of Ready that the failing pods do not show.
+func (d *diagnosis) explainRollout(s *snapshot.State) string {
+	if len(d.pods) == 0 {
+		return d.rollout.waiting
+	}
+	if d.problems[ofRollout] == (problem{}) {
+		return ""
+	}
+
+	// The sentence on the Deployment follows the cause of the pods' failure.
+	start := strings.Index(d.rollout.waiting, podhealth.Sentence(s.App.Name, ""))
+	return d.rollout.waiting[max(start, 0):]
+}
+
+// explainService returns why the Service does not reach the pods. For a missing child, the message of Synced is more exact:
+// the object may exist, and wait for its adoption.
+func (d *diagnosis) explainService() string {
+	missing := []string{v1alpha1.ReasonServiceMissing, v1alpha1.ReasonDeploymentMissing, v1alpha1.ReasonRouteMissing}
+	if !d.sync.isInSync && d.reachable != nil && slices.Contains(missing, d.reachable.Reason) {
+		return ""
+	}
+	return problemIn(d.reachable).message
+}
+
+// rollbackCommand returns the command for a rollout whose pods fail, once it has missed its deadline or has left no ready pod.
+func (d *diagnosis) rollbackCommand(target shell.Target, s *snapshot.State, next *Next) string {
+	arePodsFailing := len(d.pods) > 0 && d.problems[ofPods].severity == health.Failing
+	isUrgent := d.rollout.name == health.Stuck || d.isDown
+	if !arePodsFailing || !isUrgent || !isRollingOut(s) {
+		return ""
+	}
+	command := target.Kubectl("application", "rollback", s.App.Name)
+	wouldReachPods := d.sync.isInSync && !s.App.Spec.Paused && !s.Deployment.Spec.Paused
+	isNextAnyway := next != nil && next.Command == command
+	if !wouldReachPods || isNextAnyway || !revision.HasEarlierRevision(s) {
+		return ""
+	}
+	return command
+}
+
+// isRollingOut reports whether the Deployment's current template has yet to complete its rollout. Unlike health.RollingOut,
+// it includes a rollout that has no old pods, as under Recreate.
+func isRollingOut(s *snapshot.State) bool {
+	if s.Deployment == nil {
+		return false
+	}
+	rollout := podhealth.RolloutOf(s.Deployment)
+	if rollout.Paused {
+		return false
+	}
+	if !rollout.Replaced || rollout.CompletedAt.IsZero() {
+		return true
+	}
+	current := revision.Current(s.Deployment, s.ReplicaSets)
+	if current == nil || !revision.HasOutdatedCompletion(s.Deployment, current) {
+		return false
+	}
+	// The condition stays outdated after the rollout, so only the history shows its end.
+	entry, _ := revision.Recorded(s.App, current)
+	return entry.Number != revision.Number(current)
+}

@@ -1,0 +1,45 @@
+package rollback
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+)
+
+// keepRaisedCount copies a replica count that a person has raised into the spec, because its conflict would block the rollback.
+// That belongs in the same patch: on its own, it would deploy a bad release that the conflict has held back.
+func (p *Plan) keepRaisedCount() error {
+	place := specPath("replicas")
+	if p.State.App.Spec.Replicas == nil {
+		place = spec.LongPath(desired.ReplicasPath)
+	}
+	wanted, isSet := ownership.ValueAt(p.edited.Object, place).(int64)
+	live := int64(ptr.Deref(p.State.Deployment.Spec.Replicas, 1))
+	if !isSet || live <= wanted {
+		return nil
+	}
+	if deploytools.GitOps(p.State.Application) != nil {
+		return nil // the next sync would lower the count again
+	}
+	conflicts, err := p.Conflicts(true)
+	if err != nil || !slices.ContainsFunc(conflicts, isManualScaling) {
+		return err
+	}
+
+	spec.Put(p.edited, place, live)
+	p.Steps = append(p.Steps, spec.Step{Path: place, Before: wanted, After: live})
+	p.warn("the Deployment was scaled up by hand, and the spec gets that count. Put replicas: %d into your file too, "+
+		"or its next apply lowers the count or conflicts", live)
+	p.after, err = p.child.After(p.edited)
+	return err
+}
+
+func isManualScaling(conflict Conflict) bool {
+	mayWriteAgain := func(c ownership.Conflict) bool { return !c.Owner().IsOneTime() }
+	return conflict.Conflicts[0].Path.Equals(desired.ReplicasPath) && !slices.ContainsFunc(conflict.Conflicts, mayWriteAgain)
+}

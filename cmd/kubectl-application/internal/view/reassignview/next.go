@@ -1,0 +1,151 @@
+package reassignview
+
+import (
+	"slices"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// step is a command with its purpose.
+type step struct{ purpose, command string }
+
+// NextSteps prints the steps that the user must take after the changes, so that a later release rolls out as written.
+func (p Printer) NextSteps(plan *reassign.Plan) {
+	screen := p.Factory.Screen()
+	for _, change := range plan.Changes {
+		p.next(plan, change)
+	}
+	steps := p.remainingSteps(plan)
+	if len(steps) == 0 && startsRollout(plan) {
+		app := plan.State.App
+		steps = []step{{"Next, wait for the rollout", p.Factory.Target(app.Namespace).Kubectl("application", "wait", app.Name)}}
+	}
+	for _, s := range steps {
+		screen.Blank()
+		screen.Command(s.purpose, s.command)
+	}
+}
+
+// startsRollout reports whether a child changes, and neither a conflict, a pause nor an adoption needs the user first.
+func startsRollout(plan *reassign.Plan) bool {
+	if plan.IsEmpty() || plan.LeavesConflicts() || adopt.IsUnfinished(plan.State) {
+		return false
+	}
+	return plan.ChangesChildren() && !slices.ContainsFunc(plan.State.Children, plan.StaysHeldBack)
+}
+
+// remainingSteps returns the commands that remove leftover fields, and those that take the claims which the plan has left.
+func (p Printer) remainingSteps(plan *reassign.Plan) (steps []step) {
+	app := plan.State.App
+	target := p.Factory.Target(app.Namespace)
+	var failed []*reassign.Change
+	for _, change := range plan.Changes {
+		if change.Failed {
+			failed = append(failed, change)
+		}
+	}
+	for _, child := range conflicts.InRemovalOrder(plan.State.Children) {
+		for _, change := range plan.Changes {
+			if change.Child.Object == child.Object && len(change.Removable) > 0 {
+				steps = append(steps, leftoverSteps(target, plan, change)...)
+			}
+		}
+	}
+
+	purpose := "To unblock the next release"
+	if tool := deploytools.GitOps(plan.State.Application); tool != nil {
+		purpose = tool.Name + " may reset the spec. Once the kept values are in Git, unblock the next release"
+	}
+	managers := reassign.ManagersLosingClaims(failed...)
+	if plan.HoldsKeptValues() {
+		managers = slices.Insert(managers, 0, record.Kept)
+	}
+	for _, manager := range managers {
+		steps = append(steps, step{purpose, target.Kubectl("application", "take", app.Name, "--shared", "--manager="+manager.Name)})
+	}
+	return slices.Compact(steps)
+}
+
+// leftoverSteps returns the steps for the fields that a change has left to their manager.
+func leftoverSteps(target shell.Target, plan *reassign.Plan, change *reassign.Change) (steps []step) {
+	child := change.Child
+	parts := conflicts.SplitByNeed(plan.State, child, nil, change.Removable)
+	lookUp := target.Kubectl("get", child.Reference(), "--output=yaml")
+	for _, part := range parts.Needed {
+		purpose := "While another value refers to " + words.Path(part) + ", your manifest needs that field. To look it up"
+		steps = append(steps, step{purpose, lookUp})
+	}
+	if used := parts.UsedVariables; len(used) > 0 {
+		purpose := "Another value uses these variables: " + words.Paths(used, len(used)) + ". Copy them into your manifest. To look them up"
+		steps = append(steps, step{purpose, lookUp}, step{conflicts.RemoveUsedVariables, conflicts.RemoveCommand(target, child, used)})
+	}
+	if len(parts.Removable) > 0 {
+		purpose := child.Reference() + " keeps fields that are not in the spec. If they are not needed, remove them"
+		steps = append(steps, step{purpose, conflicts.RemoveCommand(target, child, parts.Removable)})
+	}
+	return steps
+}
+
+// FinishAdoptions prints the command that finishes the adoptions of Applications. A conflict may have stopped an earlier run of it.
+func (p Printer) FinishAdoptions(namespace string, names ...string) {
+	command := p.Factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "adopt"}, names)...)
+	screen := p.Factory.Screen()
+	screen.Blank()
+	screen.Command("The adoption is unfinished, so a release can conflict with the former owners. To finish it", command)
+}
+
+// next prints the user's next step after a change.
+func (p Printer) next(plan *reassign.Plan, change *reassign.Change) {
+	if change.Kept != nil && !change.IsEmpty() {
+		p.Factory.Screen().Paragraphs(manifestReminder(change.Kept.Steps))
+	}
+	if change.Verb != reassign.VerbGive {
+		return
+	}
+	for i := range change.Fields {
+		p.nextOfGive(plan, change, &change.Fields[i])
+	}
+}
+
+// manifestReminder asks the user to repeat an edit of the spec in the Application's file.
+func manifestReminder(steps []spec.Step) string {
+	isRemoval := func(step spec.Step) bool { return step.After == nil }
+	if slices.ContainsFunc(steps, isRemoval) {
+		return "Make the same changes in your manifest or Helm values now. Until then, any release can undo them, even a retry of a failed job."
+	}
+	return "Put the kept values into your manifest or Helm values now. Until then, any release can undo them, even a retry of a failed job."
+}
+
+func (p Printer) nextOfGive(plan *reassign.Plan, change *reassign.Change, field *reassign.FieldChange) {
+	if field.IsTakenBack {
+		return // the preview has warned that removing the field loses its value
+	}
+	screen := p.Factory.Screen()
+	screen.Blank()
+	child := change.Child
+	if !child.Intent.Fields().Has(field.Path) {
+		screen.Textf("The operator has no claim on %s any more, and its value stays.", words.Path(field.Path))
+		return
+	}
+	if keep.Unset(plan.State.Application, child, field.Path) != nil {
+		how := p.Factory.Target(child.App.Namespace).Kubectl(
+			"application", "keep", child.App.Name, "--unset", "--object="+string(child.Object), "--field="+field.Path.String())
+		screen.Command(words.Path(field.Path)+" is shared. Remove it from the Application, and the operator releases it; the value stays", how)
+		return
+	}
+	effect := "Under conflictPolicy Abort, another value causes a conflict. With conflictPolicy Yield, the operator would yield the field instead."
+	if child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
+		effect = "Under conflictPolicy Yield, the operator yields it to any manager that writes another value."
+	}
+	screen.Textf("%s cannot be removed from the Application's spec, so it stays shared while all its owners apply the same value. %s",
+		words.Path(field.Path), effect)
+}
