@@ -1,4 +1,4 @@
-// Package waitview prints the progress and the failure of a release.
+// Package waitview prints the progress and the failure of a release, as package wait judges them.
 package waitview
 
 import (

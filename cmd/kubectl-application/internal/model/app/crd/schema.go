@@ -1,4 +1,3 @@
-// Package crd checks Applications against the schema of a CustomResourceDefinition, with the API server's own code.
 package crd
 
 import (

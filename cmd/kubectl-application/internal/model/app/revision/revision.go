@@ -1,4 +1,3 @@
-// Package revision reads the rollout history of a Deployment from its ReplicaSets.
 package revision
 
 import (

@@ -1,4 +1,3 @@
-// Package snapshot loads Applications with their children and, on request, their pods, endpoints and Events.
 package snapshot
 
 import (
@@ -19,7 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 )
 
-// State is one Application with its related objects.
+// State is one Application with its related objects, as they were read.
 type State struct {
 	App *v1alpha1.Application
 	// Application is App in unstructured form, as the API server returned it.

@@ -1,3 +1,3 @@
-// Package spec edits the spec of an Application so that it agrees with the changes that other managers have made to its
-// children.
+// Package spec knows where the spec of an Application has a value, in a short field or in spec.deployment, and writes
+// values there. It sends no requests.
 package spec

@@ -83,6 +83,7 @@ func FormOf(application *unstructured.Unstructured, app *v1alpha1.Application) F
 	return form
 }
 
+// ContentOf decodes a partial object, such as spec.deployment. It returns nil if the spec has none.
 func ContentOf(object *runtime.RawExtension) (content map[string]any) {
 	if object != nil {
 		_ = utiljson.Unmarshal(object.Raw, &content) // it is valid JSON

@@ -41,7 +41,7 @@ type Conflict struct {
 	// Effect is the outcome of a manifest's apply for the field. SameValue is set if only the spelling of the values differs.
 	Effect    toolapply.Effect `json:"effect,omitempty"`
 	SameValue bool             `json:"sameValue,omitempty"`
-	// Resolutions are the ways to end the conflict. WithResolutions and Prediction.Add set them, but Of does not.
+	// Resolutions are the ways to end the conflict. WithResolutions and package fileconflicts set them, but Of does not.
 	Resolutions []Resolution `json:"resolutions,omitempty"`
 
 	// Object and Path are the parsed forms of Kind and Field.
@@ -52,12 +52,12 @@ type Conflict struct {
 	IsOfOtherVersion bool `json:"-"`
 	// IsOnRules is set for the rules of a route, which the spec cannot copy.
 	IsOnRules bool `json:"-"`
+	// IsLostItem is set for a list item that a client-side patch drops or merges.
+	IsLostItem bool `json:"-"`
 	// isFirm is set if not even conflictPolicy Yield skips the field.
 	isFirm bool
 	// isRepeated is set if the live list has the item twice, which the spec cannot express.
 	isRepeated bool
-	// IsLostItem is set for a list item that a client-side patch drops or merges.
-	IsLostItem bool `json:"-"`
 	// preventsRemoval is set if Excludes has left the spec.
 	preventsRemoval bool
 }

@@ -59,6 +59,7 @@ func WithPlans(s *snapshot.State) ([]Conflict, children.Plans, error) {
 	return append(found, fromStatus(s)...), plans, nil
 }
 
+// OfField returns the conflict on one field of a child. Managed has the child's managedFields, which date the owners.
 func OfField(child *children.Child, managed managedfields.Entries, field ownership.FieldConflict) Conflict {
 	first := field.Conflicts[0]
 	conflict := Conflict{
@@ -119,6 +120,7 @@ func timeOf(managed managedfields.Entries, c ownership.Conflict) *metav1.Time {
 	return nil
 }
 
+// OfFinding returns the conflict for a finding of a predicted apply. The values of a Secret are hidden.
 func OfFinding(f *toolapply.Forecast, finding *toolapply.Finding) Conflict {
 	conflict := Conflict{
 		Namespace: f.Live.GetNamespace(), APIVersion: f.Live.GetAPIVersion(), Kind: f.Live.GetKind(), Name: f.Live.GetName(),

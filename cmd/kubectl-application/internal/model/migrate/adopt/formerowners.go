@@ -1,5 +1,3 @@
-// Package adopt plans the adoption of existing objects by an Application: which objects need the user's consent, and
-// which claims of their former owners are dropped. Package write carries it out.
 package adopt
 
 import (

@@ -1,4 +1,3 @@
-// Package uninstall finds the objects that would be deleted with the operator.
 package uninstall
 
 import (

@@ -1,5 +1,3 @@
-// Package status derives the report on an Application: whether it is in sync, why its pods do not run, and the next
-// command to run.
 package status
 
 import (

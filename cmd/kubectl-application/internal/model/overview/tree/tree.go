@@ -1,4 +1,3 @@
-// Package tree arranges an Application, its children, and their ReplicaSets and pods as a tree of rows.
 package tree
 
 import (

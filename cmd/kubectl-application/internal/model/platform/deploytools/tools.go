@@ -1,5 +1,3 @@
-// Package deploytools describes the deployment tools, Helm, Argo CD, Flux and kubectl: how each tracks objects, and how it
-// applies them. It also lists the other tools that an adoption affects.
 package deploytools
 
 import (

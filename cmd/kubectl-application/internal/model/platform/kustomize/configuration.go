@@ -1,4 +1,3 @@
-// Package kustomize knows the configuration with which kustomize updates Applications, and the names that kustomize generates.
 package kustomize
 
 import (

@@ -1,4 +1,3 @@
-// Package traffic decides whether a command would stop the traffic of an Application's Service. It is pure.
 package traffic
 
 import (

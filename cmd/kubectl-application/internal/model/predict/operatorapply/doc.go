@@ -1,4 +1,4 @@
 // Package operatorapply predicts the operator's writes to the children of an Application. The operator's own code builds,
-// plans and checks the applies. They are sent as unforced dry runs, so that the result includes defaulting, admission
-// and validation.
+// plans and checks the applies. The package reads the children and sends the applies as unforced dry runs, so that the
+// result includes defaulting, admission and validation.
 package operatorapply

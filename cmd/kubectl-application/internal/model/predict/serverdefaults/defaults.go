@@ -1,6 +1,3 @@
-// Package serverdefaults finds the fields of an object that the API server has defaulted. No static list covers every
-// Kubernetes version, so the package creates the object in dry runs without some of its fields. A field that comes back
-// with its original value is a default, unless an applied manifest has it.
 package serverdefaults
 
 import (

@@ -1,5 +1,5 @@
-// Package toolapply predicts how a user's tool, such as kubectl, Helm, Flux or Argo CD, would apply manifests. It changes
-// nothing. Package operatorapply predicts the operator's applies.
+// Package toolapply predicts how a user's tool, such as kubectl, Helm, Flux or Argo CD, would apply manifests. It sends
+// reads and dry runs. Package operatorapply predicts the operator's applies.
 //
 // [Request.Predict] (manifests.go) serves conflicts -f. For an object of any kind, it computes the object after the apply,
 // and compares that with the live object and its owners (findings.go). [PredictApplication] (application.go) serves

@@ -1,0 +1,7 @@
+// Package reported reads what the operator has reported on an Application, in its conditions, their messages and its
+// Events. It sends no requests.
+//
+// Users mix releases of the operator and the plugin, so code that depends on the operator's wording belongs here, and must
+// keep reading the wording of each released operator. The files released_test.go in the packages status and wait have
+// those messages.
+package reported
