@@ -1,1 +1,3 @@
 package kube
+
+type Client struct{}

@@ -1,0 +1,6 @@
+package conversion
+
+import (
+	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status" // want "migrate imports only"
+)
