@@ -31,8 +31,7 @@ func HasRouteReason(reachable *metav1.Condition) bool {
 
 // IsDeploymentBlocked reports whether the status shows a conflict that keeps the spec from reaching the Deployment.
 func IsDeploymentBlocked(app *v1alpha1.Application) bool {
-	synced := CurrentCondition(app, v1alpha1.ConditionSynced)
-	if synced != nil && synced.Status == metav1.ConditionTrue {
+	if IsApplied(app) {
 		return false
 	}
 	return slices.ContainsFunc(app.Status.Conflicts, func(c v1alpha1.FieldConflict) bool { return c.Kind == desired.DeploymentKind.Kind })

@@ -10,6 +10,28 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
+// During a rollout, the message of the condition Ready has a diagnosis of the pods, if there is one, and then a sentence on the
+// Deployment's progress:
+//
+//	Pods are unavailable: container app runs out of memory (OOMKilled). Raise its memory limit. Deployment web waits for its pods …
+
+// PodSummary returns the part of a message that begins with the summary of the pods' problem, and whether the message has one.
+func PodSummary(message string) (summary string, exists bool) {
+	_, summary, exists = strings.Cut(message, podhealth.PhrasePodsUnavailable)
+	return summary, exists
+}
+
+// Progress returns a message from its sentence on the named Deployment onwards, or the whole message if it has no such sentence.
+func Progress(message, name string) string {
+	start := strings.Index(message, podhealth.Sentence(name, ""))
+	return message[max(start, 0):]
+}
+
+// IsScaledToZero reports whether the Application's message says that its Deployment has rolled out without pods.
+func IsScaledToZero(app *v1alpha1.Application) bool {
+	return strings.Contains(app.Status.Message, podhealth.Sentence(app.Name, podhealth.PhraseScaledToZero))
+}
+
 // Diagnoses returns the sentences of the operator's message other than the one about the Deployment's progress. They
 // explain why pods are unavailable.
 func Diagnoses(message, name string) []string {

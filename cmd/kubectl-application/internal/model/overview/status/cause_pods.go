@@ -2,10 +2,10 @@ package status
 
 import (
 	"slices"
-	"strings"
 
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
@@ -16,7 +16,7 @@ var startingCauses = []string{
 
 // podProblem explains why pods fail. If the pods were not read, as for a list, it relies on the operator's diagnosis.
 func podProblem(s *snapshot.State, pods []PodProblem, rollout rolloutState) (p problem) {
-	_, summary, isDiagnosed := strings.Cut(rollout.unready.message, podhealth.PhrasePodsUnavailable)
+	summary, isDiagnosed := reported.PodSummary(rollout.unready.message)
 	switch {
 	case len(pods) > 0 && pods[0].Reason == notReady:
 		p = problem{podCause(pods[0].Cause), health.Failing, Describe(pods[0])}

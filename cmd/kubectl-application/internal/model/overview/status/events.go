@@ -104,13 +104,12 @@ func shortened(whole []Event, shown []string) []Event {
 	shown = slices.Clone(shown)
 	events := slices.Clone(whole)
 	for i, event := range whole {
-		// The operator leaves out or cuts off the end of a long message. Only a conflict's command follows the cut.
-		text, _, _ := strings.Cut(strings.TrimSuffix(event.Message, "…"), "…. ")
+		text := reported.BeforeEllipsis(event.Message)
 		switch {
 		case isAmong(shown, text) && len(text) > repeatLength:
 			events[i].Message = printable.Bound(text, repeatLength) + " (as above)"
 		case event.Reason == v1alpha1.ReasonFieldConflict, event.Reason == v1alpha1.ReasonFieldsYielded:
-			events[i].Message, _, _ = strings.Cut(event.Message, ". ")
+			events[i].Message = reported.WithoutAdvice(event.Message)
 		}
 		shown = append(shown, event.Message)
 	}

@@ -2,7 +2,6 @@ package status
 
 import (
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -90,9 +89,7 @@ func (d *diagnosis) explainRollout(s *snapshot.State) string {
 		return ""
 	}
 
-	// The sentence on the Deployment follows the cause of the pods' failure.
-	start := strings.Index(d.rollout.waiting, podhealth.Sentence(s.App.Name, ""))
-	return d.rollout.waiting[max(start, 0):]
+	return reported.Progress(d.rollout.waiting, s.App.Name)
 }
 
 // explainService returns why the Service does not reach the pods. For a missing child, the message of Synced is more exact:

@@ -2,9 +2,7 @@ package wait
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
@@ -73,8 +72,7 @@ func likelyContainer(pod *corev1.Pod, main string, now time.Time) podhealth.Find
 	return podhealth.Finding{}
 }
 
-// Warnings returns the messages of the Events in a state that are about this release, and have one of the reasons. The
-// operator ends each of these Events with the generation that it has applied.
+// Warnings returns the messages of the Events in a state that are about this release, and have one of the reasons.
 func (t *Tracker) Warnings(s *snapshot.State, reasons ...string) (warnings []string) {
 	if t.first == nil || s.App.Spec.Image != t.Image {
 		return nil
@@ -82,7 +80,7 @@ func (t *Tracker) Warnings(s *snapshot.State, reasons ...string) (warnings []str
 	for i := range s.Events {
 		event := &s.Events[i]
 		for _, generation := range []int64{t.first.App.Generation, s.App.Generation} { // an autoscaler can add generations
-			warning, isOfRelease := strings.CutSuffix(event.Message, fmt.Sprintf(" (generation %d)", generation))
+			warning, isOfRelease := reported.CutGeneration(event.Message, generation)
 			if isOfRelease && slices.Contains(reasons, event.Reason) && !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}

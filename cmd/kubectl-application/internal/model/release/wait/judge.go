@@ -3,7 +3,6 @@ package wait
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -216,6 +215,5 @@ func isScaledToZero(o observation) bool {
 		return ptr.Deref(o.deployment.Spec.Replicas, 1) == 0
 	}
 	// The counts in the status may be ten seconds old, unlike the message.
-	return ptr.Deref(o.app.Status.DeploymentStatus, appsv1.DeploymentStatus{}).Replicas == 0 ||
-		strings.Contains(o.app.Status.Message, podhealth.Sentence(o.app.Name, podhealth.PhraseScaledToZero))
+	return ptr.Deref(o.app.Status.DeploymentStatus, appsv1.DeploymentStatus{}).Replicas == 0 || reported.IsScaledToZero(o.app)
 }

@@ -7,7 +7,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
@@ -16,8 +15,7 @@ import (
 
 // isApplied reports whether the Deployment is known and has the current generation's spec.
 func isApplied(s *snapshot.State) bool {
-	synced := reported.CurrentCondition(s.App, v1alpha1.ConditionSynced)
-	return s.Deployment != nil && synced != nil && synced.Status == metav1.ConditionTrue
+	return s.Deployment != nil && reported.IsApplied(s.App)
 }
 
 // newPods returns the pods of the current generation.
