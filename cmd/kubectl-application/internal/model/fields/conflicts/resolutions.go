@@ -109,7 +109,9 @@ func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 		add(UseDesired, "Take the field from "+c.OwnerNames()+": the operator "+effect, "take")
 		if c.canYield() {
 			c.Resolutions = append(c.Resolutions, Resolution{
-				Outcome: KeepLive, Description: "If " + c.OwnerNames() + " keeps writing the field, yield it", Commands: []string{YieldCommand(target, c.Application)},
+				Outcome:     KeepLive,
+				Description: "If " + c.OwnerNames() + " keeps writing the field, yield it",
+				Commands:    []string{YieldCommand(target, c.Application)},
 			})
 		}
 		for _, owner := range c.Owners {

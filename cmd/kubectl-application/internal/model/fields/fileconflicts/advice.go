@@ -65,13 +65,15 @@ func (a adviser) optionsFor(f *toolapply.Finding) []option {
 		if setting := a.Method.ServerSideSetting(); setting != "" {
 			description += ", with " + setting
 		}
-		return []option{{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, ServerSide: true, Description: description + ". Check again with that method first"}}}
+		o := useDesired(description + ". Check again with that method first")
+		o.ServerSide = true
+		return []option{o}
 	case f.IsRepeated && f.Effect == toolapply.Fails:
 		options = []option{a.take(f, "The key is repeated in the live list, which conflicts with any value: transfer the entries to %q. "+
 			"Warning: its next apply then replaces them with the manifest's entry")}
 	case f.IsRepeated:
-		return []option{a.needsServerSide(option{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, Description: "The key is repeated in the list, so a " +
-			"client-side patch deletes all its entries or changes the wrong one. Keep exactly one entry in the manifest"}})}
+		return []option{a.needsServerSide(useDesired("The key is repeated in the list, so a " +
+			"client-side patch deletes all its entries or changes the wrong one. Keep exactly one entry in the manifest"))}
 	case f.NeedsMigration || f.NeedsPatch:
 		options = a.forOwnExclusion(f)
 	case f.InManifest:
@@ -98,13 +100,14 @@ func (a adviser) forDifferentValue(f *toolapply.Finding) []option {
 		return []option{a.leave(f, "Only the spelling differs, because the API server does not store an empty value: remove the field from the manifest")}
 	case f.SameValue:
 		return []option{
-			keepLive(conflicts.SetLiveValue, "Only the spelling differs, but the API server compares it: write the value in the manifest as it is stored (LIVE)"),
+			keepLive(conflicts.SetLiveValue, "Only the spelling differs, but the API server compares it: "+
+				"write the value in the manifest as it is stored (LIVE)"),
 			a.take(f, "Transfer the field to %q, which changes no value"),
 		}
 	case anyOwner(f, func(m managedfields.Manager) bool { return m == managedfields.ScaledToZero }):
 		return []option{
 			keepLive(conflicts.SetLiveValue, "The workload was scaled to zero: to keep it stopped, set the replicas in the manifest to 0"),
-			{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, Description: "Apply the manifest as it is, which starts the pods again"}},
+			useDesired("Apply the manifest as it is, which starts the pods again"),
 		}
 	case anyOwner(f, managedfields.Manager.IsAutoscaler):
 		return []option{a.leave(f, "An autoscaler sets the replicas, and will do so again: leave them out of the manifest")}
@@ -129,8 +132,8 @@ func (a adviser) forDifferentValue(f *toolapply.Finding) []option {
 	case f.Effect == toolapply.Fails:
 		// Equal values are shared, so the edit alone would only postpone the conflict. That option has no command, because a transfer
 		// before the edit is deployed lets a pipeline overwrite the live value.
-		keep := keepLive(conflicts.SetLiveValue, fmt.Sprintf("To keep the live value, put it into the manifest, deploy that, and then transfer the field to %q "+
-			"with the command below. Without the transfer, your next change of the value fails", a.Method.Manager))
+		keep := keepLive(conflicts.SetLiveValue, fmt.Sprintf("To keep the live value, put it into the manifest, deploy that, and then "+
+			"transfer the field to %q with the command below. Without the transfer, your next change of the value fails", a.Method.Manager))
 		return []option{keep, a.take(f, "Only transfer the field to %q, whose next apply then overwrites the live value")}
 	}
 	return []option{setLive, take}
@@ -169,8 +172,7 @@ const patchManager = "kubectl-patch"
 
 // forOwnExclusion resolves a field that is invalid together with the manifest, and that no other manager owns.
 func (a adviser) forOwnExclusion(f *toolapply.Finding) []option {
-	o := option{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired}}
-	o.Description = "The field has no owner, as is usual for a default, so no apply removes it. Remove it with a patch"
+	o := useDesired("The field has no owner, as is usual for a default, so no apply removes it. Remove it with a patch")
 	if f.NeedsMigration {
 		verb := "apply"
 		if a.Method.Tool == deploytools.ArgoCD {
@@ -218,8 +220,8 @@ func (a adviser) forDeletion(f *toolapply.Finding) []option {
 func (a adviser) forLeftover(f *toolapply.Finding) []option {
 	if f.IsServiceAccount {
 		return []option{
-			{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, Description: `Write "serviceAccountName: default" into the manifest, because the API server ` +
-				"restores a removed name from its alias serviceAccount. Otherwise no pod can be created once that ServiceAccount is deleted"}},
+			useDesired(`Write "serviceAccountName: default" into the manifest, because the API server ` +
+				"restores a removed name from its alias serviceAccount. Otherwise no pod can be created once that ServiceAccount is deleted"),
 			keepLive(conflicts.SetLiveValue, "If the pods still need that ServiceAccount, put its name back into the manifest"),
 		}
 	}
@@ -275,9 +277,15 @@ func keepLive(edit conflicts.ManifestEdit, description string) option {
 	return option{Resolution: conflicts.Resolution{Outcome: conflicts.KeepLive, ManifestEdit: edit, Description: description}}
 }
 
+func useDesired(description string) option {
+	return option{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, Description: description}}
+}
+
 // take returns the option that gives a field to the tool. The format has one verb, for the tool's manager.
 func (a adviser) take(f *toolapply.Finding, format string) option {
-	return option{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, Description: fmt.Sprintf(format, a.Method.Manager)}, from: namesOf(f), to: a.Method.Manager}
+	o := useDesired(fmt.Sprintf(format, a.Method.Manager))
+	o.from, o.to = namesOf(f), a.Method.Manager
+	return o
 }
 
 // leave returns the option that removes a field from the manifest and keeps its live value.

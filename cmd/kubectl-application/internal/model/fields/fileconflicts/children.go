@@ -89,7 +89,10 @@ func isAbsorbedBy(c *conflicts.Conflict, app *v1alpha1.Application) bool {
 // apply would undo its edit of the spec.
 func resolutionsBeforeApply(c *conflicts.Conflict, target shell.Target, fields ...string) []conflicts.Resolution {
 	if slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool { return o.Identity().IsAutoscaler() }) {
-		return []conflicts.Resolution{{Outcome: conflicts.KeepLive, Description: "An autoscaler sets the replicas, and will do so again: leave them out of the Application's manifest"}}
+		return []conflicts.Resolution{{
+			Outcome:     conflicts.KeepLive,
+			Description: "An autoscaler sets the replicas, and will do so again: leave them out of the Application's manifest",
+		}}
 	}
 	take := func(flags ...string) []string {
 		args := slices.Concat([]string{"application", "take", c.Application}, flags, []string{"--object=" + string(c.Object)})
