@@ -21,15 +21,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 )
 
-func isSpared(m managedfields.Manager) bool {
-	return m.IsAutoscaler() || m.Name == v1alpha1.FieldManagerKept
-}
-
-// Plan plans the removal of the former owners' claims on a child. Defaulted is the result of WithDefaults.
-func Plan(child *children.Child, defaulted *unstructured.Unstructured) *Takeover {
-	return planTakeover(child, defaulted, isSpared)
-}
-
 // FormerOwners returns the managers from which the adoption takes fields of an existing child.
 func FormerOwners(ctx context.Context, c *kube.Client, child *children.Child) ([]managedfields.Manager, error) {
 	defaulted, err := WithDefaults(ctx, c, child)
@@ -73,9 +64,8 @@ type Takeover struct {
 	fields *fieldpath.Set
 }
 
-// planTakeover plans a Takeover from all managers except the operator and those for which spare returns true. Defaulted
-// is the desired object with the API server's defaults.
-func planTakeover(child *children.Child, defaulted *unstructured.Unstructured, spare func(managedfields.Manager) bool) *Takeover {
+// Plan plans a Takeover from all managers except the operator and the spared ones. Defaulted is the result of WithDefaults.
+func Plan(child *children.Child, defaulted *unstructured.Unstructured) *Takeover {
 	managed, _ := managedfields.Parse(child.Live.GetManagedFields())
 	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
 	matchesSpec := reflect.DeepEqual(child.Live.Object["spec"], defaulted.Object["spec"])
@@ -91,12 +81,16 @@ func planTakeover(child *children.Child, defaulted *unstructured.Unstructured, s
 		}
 	}
 	for _, entry := range managed {
-		if !reassign.IsOperator(entry.Manager) && !spare(entry.Manager) && sharesField(entry.Fields, t.fields) {
+		if !reassign.IsOperator(entry.Manager) && !isSpared(entry.Manager) && sharesField(entry.Fields, t.fields) {
 			t.From = append(t.From, entry.Manager)
 		}
 	}
 	t.From = slices.Compact(t.From)
 	return t
+}
+
+func isSpared(m managedfields.Manager) bool {
+	return m.IsAutoscaler() || m.Name == v1alpha1.FieldManagerKept
 }
 
 // ManagedFields returns the entries of the child after the takeover.

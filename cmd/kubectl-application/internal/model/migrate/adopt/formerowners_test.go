@@ -9,7 +9,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 )
@@ -39,7 +38,7 @@ func TestTakeoverMovesOnlyClaimsOnDesiredValuesAndDefaults(t *testing.T) {
 		"an empty value":                             {"helm", `"f:stdin":{}`, ""},
 		"a desired value that a hotfix has emptied":  {"ops", `"f:workingDir":{}`, `"f:workingDir":{}`},
 		"an empty value in an item outside the spec": {"injector", emptyForeign, emptyForeign},
-		"a spared manager":                           {"spared", `"f:image":{}`, `"f:image":{}`},
+		"a spared manager":                           {v1alpha1.FieldManagerKept, `"f:image":{}`, `"f:image":{}`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			entry := func(manager, fields string) metav1.ManagedFieldsEntry {
@@ -56,7 +55,7 @@ func TestTakeoverMovesOnlyClaimsOnDesiredValuesAndDefaults(t *testing.T) {
 				t.Fatal(err)
 			}
 			defaulted := deployment("args: [spec], env: [{name: EMPTY}], workingDir: /srv")
-			takeover := planTakeover(child, defaulted, func(m managedfields.Manager) bool { return m.Name == "spared" })
+			takeover := Plan(child, defaulted)
 			entries, err := takeover.ManagedFields()
 			if err != nil {
 				t.Fatal(err)
