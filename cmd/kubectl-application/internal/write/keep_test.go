@@ -21,8 +21,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
@@ -88,7 +88,7 @@ func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 		}
 		return nil
 	})
-	changes, err := reassign.KeepAll(t.Context(), c, s, childtest.Select(childtest.Image), false)
+	changes, err := reassign.KeepSelected(t.Context(), c, s, childtest.Select(childtest.Image), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,7 +113,7 @@ func TestInterruptedKeepCommandStillGivesFieldsBack(t *testing.T) {
 		interrupt()
 		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })
 	})
-	change, err := reassign.Keep(s, childtest.Select(childtest.Image), keep.Options{})
+	change, err := reassign.Keep(s, childtest.Select(childtest.Image), specedit.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,11 +36,11 @@ func (d *decisions) plan(ctx context.Context, c *kube.Client, s *snapshot.State)
 		}
 	}
 	// The fields to take come first: while the other fields conflict, the operator applies nothing in between.
-	changes, err := reassign.TakeAll(s, d.take)
+	changes, err := reassign.TakeSelected(s, d.take)
 	if err != nil || len(d.keep.Fields) == 0 {
 		return changes, err
 	}
-	return reassign.KeepAll(ctx, c, s, d.keep, false, changes...)
+	return reassign.KeepSelected(ctx, c, s, d.keep, false, changes...)
 }
 
 func (d *decisions) ask(ctx context.Context, s *snapshot.State) error {

@@ -8,20 +8,20 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/rollback"
 )
 
-// verdict describes and rates the known health of a revision.
+// verdict describes and rates the grade of a revision.
 type verdict struct {
 	Text     string
 	Severity health.Severity
 }
 
-func verdictOf(known revision.Health) verdict {
-	return map[revision.Health]verdict{
+func verdictOf(grade revision.Grade) verdict {
+	return map[revision.Grade]verdict{
 		revision.Served:     {"rolled out", health.Healthy},
 		revision.Unknown:    {"not known to have worked", health.Notice},
 		revision.Incomplete: {"not rolled out", health.Notice},
 		revision.Crashed:    {"crashed after its rollout", health.Failing},
 		revision.Failing:    {"pods are failing", health.Failing},
-	}[known]
+	}[grade]
 }
 
 func offersRollback(revisions []rollback.Entry) bool {

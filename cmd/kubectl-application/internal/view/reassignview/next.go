@@ -7,8 +7,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -136,7 +136,7 @@ func (p Printer) nextOfGive(plan *reassign.Plan, change *reassign.Change, field 
 		screen.Textf("The operator has no claim on %s any more, and its value stays.", words.Path(field.Path))
 		return
 	}
-	if keep.Unset(plan.State.Application, child, field.Path) != nil {
+	if specedit.Unset(plan.State.Application, child, field.Path) != nil {
 		how := p.Factory.Target(child.App.Namespace).Kubectl(
 			"application", "keep", child.App.Name, "--unset", "--object="+string(child.Object), "--field="+field.Path.String())
 		screen.Command(words.Path(field.Path)+" is shared. Remove it from the Application, and the operator releases it; the value stays", how)

@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/test/support/golden"
 )
@@ -181,7 +181,7 @@ func TestKeepCommandLeavesAStatusConflictAndSuggestsTakeCommand(t *testing.T) {
 	}
 	current := &snapshot.State{App: app, Application: &unstructured.Unstructured{Object: content}}
 
-	change, err := reassign.Keep(current, &children.Selection{}, keep.Options{})
+	change, err := reassign.Keep(current, &children.Selection{}, specedit.Options{})
 	if err != nil {
 		t.Fatalf("Keep: %v", err)
 	}

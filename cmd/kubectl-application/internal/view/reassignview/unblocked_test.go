@@ -9,8 +9,8 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 )
 
 // TestPreviewListsEditsThatAConflictHasBlocked starts from a Deployment that another manager has scaled. The spec has
@@ -63,7 +63,7 @@ The operator then also applies these changes of deployment/web, which the confli
 				changes = append(changes, taken)
 			}
 			if tc.keep != nil {
-				kept, err := reassign.Keep(s, tc.keep, keep.Options{})
+				kept, err := reassign.Keep(s, tc.keep, specedit.Options{})
 				if err != nil {
 					t.Fatal(err)
 				}

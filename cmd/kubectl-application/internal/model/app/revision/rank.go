@@ -14,12 +14,12 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
-// Health says whether a revision is known to work. A rollback prefers the lower values.
-type Health int
+// Grade says whether a revision is known to work. A rollback prefers the lower values.
+type Grade int
 
 const (
 	// Served means that the revision has rolled out completely.
-	Served Health = iota
+	Served Grade = iota
 	// Unknown means that status.history does not reach back to the revision. A rollback to it gives a warning.
 	Unknown
 	// Incomplete means that the revision never started, or stalled halfway. Only --to-revision restores it.
@@ -30,12 +30,12 @@ const (
 	Failing
 )
 
-// Ranked is a ReplicaSet with its health.
+// Ranked is a ReplicaSet with its grade.
 type Ranked struct {
 	ReplicaSet *appsv1.ReplicaSet
 	// Number is the revision under which the ReplicaSet last ran. It has a higher one if it was reused since.
 	Number int64
-	Health Health
+	Grade  Grade
 }
 
 // Rank returns the revisions that a rollback may choose by default, the best first: those that served, and then the unknown
@@ -46,8 +46,8 @@ type Ranked struct {
 func Rank(s *snapshot.State) (ranked []Ranked) {
 	for i := range s.ReplicaSets {
 		rs := &s.ReplicaSets[i]
-		r := Ranked{ReplicaSet: rs, Number: Number(rs), Health: HealthOf(s, rs)}
-		if r.Number == 0 || r.Health > Unknown {
+		r := Ranked{ReplicaSet: rs, Number: Number(rs), Grade: GradeOf(s, rs)}
+		if r.Number == 0 || r.Grade > Unknown {
 			continue
 		}
 		if entry, isRecorded := Recorded(s.App, rs); isRecorded && !hasAvailablePods(rs) {
@@ -56,13 +56,13 @@ func Rank(s *snapshot.State) (ranked []Ranked) {
 		ranked = append(ranked, r)
 	}
 	idleness := func(r Ranked) int {
-		if r.Health == Unknown && !hasAvailablePods(r.ReplicaSet) {
+		if r.Grade == Unknown && !hasAvailablePods(r.ReplicaSet) {
 			return 1
 		}
 		return 0
 	}
 	slices.SortFunc(ranked, func(a, b Ranked) int {
-		return cmp.Or(cmp.Compare(a.Health, b.Health), cmp.Compare(idleness(a), idleness(b)), cmp.Compare(b.Number, a.Number))
+		return cmp.Or(cmp.Compare(a.Grade, b.Grade), cmp.Compare(idleness(a), idleness(b)), cmp.Compare(b.Number, a.Number))
 	})
 	return ranked
 }
@@ -73,8 +73,8 @@ func HasEarlierRevision(s *snapshot.State) bool {
 	return slices.ContainsFunc(Rank(s), func(r Ranked) bool { return r.ReplicaSet != current })
 }
 
-// HealthOf judges one of the Deployment's ReplicaSets. The cases are ordered by the strength of their evidence.
-func HealthOf(s *snapshot.State, rs *appsv1.ReplicaSet) Health {
+// GradeOf judges one of the Deployment's ReplicaSets. The cases are ordered by the strength of their evidence.
+func GradeOf(s *snapshot.State, rs *appsv1.ReplicaSet) Grade {
 	number := Number(rs)
 	history := s.App.Status.History
 	entry, isRecorded := Recorded(s.App, rs)

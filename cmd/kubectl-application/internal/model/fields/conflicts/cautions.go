@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -62,12 +62,12 @@ func Cautions(target shell.Target, s *snapshot.State, found []Conflict, shown ..
 
 // excludedValueCautions says how to keep each live value that another field of the spec excludes.
 func excludedValueCautions(s *snapshot.State) (cautions []Caution) {
-	kept, err := keep.FindEdit(s.Application, s.Children, &children.Selection{}, keep.Options{})
+	kept, err := specedit.FindEdit(s.Application, s.Children, &children.Selection{}, specedit.Options{})
 	if err != nil {
 		return nil // the command keep reports this error
 	}
 	for _, field := range kept.Unresolved {
-		if advice := kept.ByHand[field]; advice != "" && advice != keep.RulesAdvice { // the Remarks have the latter
+		if advice := kept.ByHand[field]; advice != "" && advice != specedit.RulesAdvice { // the Remarks have the latter
 			cautions = append(cautions, Caution{Text: advice + "."})
 		}
 	}

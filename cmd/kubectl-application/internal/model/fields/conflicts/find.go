@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -77,7 +77,7 @@ func OfField(child *children.Child, managed managedfields.Entries, field ownersh
 		isRepeated:  first.IsRepeated(),
 	}
 	conflict.IsOfOtherVersion = child.IsOfOtherVersion(conflict.Path)
-	conflict.IsOnRules = keep.IsRules(child, conflict.Path)
+	conflict.IsOnRules = specedit.IsRules(child, conflict.Path)
 	conflict.Live, conflict.Desired = child.LiveAt(conflict.Path), child.DesiredAt(conflict.Path)
 	if conflict.Excludes != "" {
 		conflict.Desired = child.DesiredAt(conflict.against)

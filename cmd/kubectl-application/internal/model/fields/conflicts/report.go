@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -69,7 +69,7 @@ func Remarks(all []Conflict) (notes []string) {
 		case conflict.Excludes != "":
 			notes = append(notes, conflict.Exclusion())
 		case conflict.IsOnRules:
-			notes = append(notes, keep.RulesAdvice)
+			notes = append(notes, specedit.RulesAdvice)
 		case conflict.isRejection():
 			notes = append(notes, conflict.Field+" excludes a change of another field: \"kubectl application status\" says which")
 		}

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -71,15 +71,15 @@ func WithResolutions(target shell.Target, s *snapshot.State) (Report, error) {
 // remedies holds the results of trial runs of "keep", which decide the resolutions that can be offered.
 type remedies struct {
 	// left and leftUnset are the conflicting fields that "keep" and "keep --unset", respectively, cannot resolve.
-	left, leftUnset []keep.Unresolved
+	left, leftUnset []specedit.Unresolved
 }
 
 func newRemedies(s *snapshot.State) (*remedies, error) {
-	kept, err := keep.FindEdit(s.Application, s.Children, &children.Selection{}, keep.Options{})
+	kept, err := specedit.FindEdit(s.Application, s.Children, &children.Selection{}, specedit.Options{})
 	if err != nil {
 		return nil, err
 	}
-	unset, err := keep.FindEdit(s.Application, s.Children, &children.Selection{}, keep.Options{Unset: true})
+	unset, err := specedit.FindEdit(s.Application, s.Children, &children.Selection{}, specedit.Options{Unset: true})
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 			args := append([]string{"application", verb[0], c.Application, "--object=" + string(c.Object), "--field=" + c.Field}, verb[1:]...)
 			c.Resolutions = append(c.Resolutions, Resolution{Outcome: outcome, Description: description, Commands: []string{target.Kubectl(args...)}})
 		}
-		if field := (keep.Unresolved{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
+		if field := (specedit.Unresolved{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
 			if !slices.Contains(r.left, field) && !c.isRepeated {
 				add(KeepLive, "Set the spec to the live value", "keep")
 			}
@@ -186,7 +186,7 @@ func (r *remedies) commands(target shell.Target, name string, conflicts []Confli
 	return all
 }
 
-func fieldsOf(left []keep.Unresolved) string {
+func fieldsOf(left []specedit.Unresolved) string {
 	fields := make([]string, 0, len(left))
 	for _, l := range left[:min(len(left), maxFieldsInTitle)] {
 		fields = append(fields, l.Field)

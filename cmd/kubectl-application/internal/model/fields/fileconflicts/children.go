@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -44,7 +44,7 @@ func (p *Prediction) AddChild(target shell.Target, outcome *operatorapply.Outcom
 	object.ProblemAdvice = adviceBeforeApply(target, child.App, object.Problems)
 	object.Summary = []string{"After the apply of Application " + child.App.Name + ", " + conflicts.Group(object.Problems).Effect()}
 	if slices.ContainsFunc(object.Problems, func(c conflicts.Conflict) bool { return c.IsOnRules }) {
-		object.Summary = append(object.Summary, keep.RulesAdvice)
+		object.Summary = append(object.Summary, specedit.RulesAdvice)
 	}
 	p.Objects = append(p.Objects, object)
 }

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -40,7 +40,7 @@ type Change struct {
 	Removable []fieldpath.Path
 	// ManagedFields are the entries after the patch, and Kept is the edit of the spec. At most one of them is set.
 	ManagedFields []metav1.ManagedFieldsEntry
-	Kept          *keep.Kept
+	Kept          *specedit.Kept
 	// After is the child with the patched managedFields.
 	After *children.Child
 	// MovesKeptClaims is set if the change moves the claims on fields that the keep command copies into the spec. The command

@@ -28,8 +28,8 @@ type Recipient struct {
 	Operation metav1.ManagedFieldsOperationType
 }
 
-// GiveAll calls Give for each object that has fields in the selection.
-func GiveAll(s *snapshot.State, selection *children.Selection, to *Recipient) (changes []*Change, err error) {
+// GiveSelected calls Give for each object that has fields in the selection.
+func GiveSelected(s *snapshot.State, selection *children.Selection, to *Recipient) (changes []*Change, err error) {
 	for object, fields := range selection.Fields {
 		child, err := s.Child(object)
 		if err != nil {

@@ -13,13 +13,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
 // Keep plans the patch that copies the live values of the selected fields into the spec.
-func Keep(s *snapshot.State, selection *children.Selection, options keep.Options) (*Change, error) {
-	kept, err := keep.FindEdit(s.Application, s.Children, selection, options)
+func Keep(s *snapshot.State, selection *children.Selection, options specedit.Options) (*Change, error) {
+	kept, err := specedit.FindEdit(s.Application, s.Children, selection, options)
 	if err != nil {
 		return nil, err
 	}
@@ -28,16 +28,16 @@ func Keep(s *snapshot.State, selection *children.Selection, options keep.Options
 		return nil, err
 	}
 	for _, c := range ofStatus {
-		kept.Unresolved = append(kept.Unresolved, keep.Unresolved{Object: c.Object, Field: c.Field})
+		kept.Unresolved = append(kept.Unresolved, specedit.Unresolved{Object: c.Object, Field: c.Field})
 	}
 	application := &children.Child{Object: appobject.Application, App: s.App, Live: s.Application}
 	return &Change{Verb: VerbKeep, Child: application, After: application, Kept: kept}, nil
 }
 
-// KeepAll plans the keep command's edit of the spec, together with the changes that move the claims on the kept fields.
+// KeepSelected plans the keep command's edit of the spec, together with the changes that move the claims on the kept fields.
 // The result starts with the earlier changes, which are sent first.
-func KeepAll(ctx context.Context, c *kube.Client, s *snapshot.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
-	kept, err := Keep(s, selection, keep.Options{
+func KeepSelected(ctx context.Context, c *kube.Client, s *snapshot.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
+	kept, err := Keep(s, selection, specedit.Options{
 		Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c),
 	})
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 )
 
 // "keep --unset" removes a field from the spec only if its value stays in the Deployment. Otherwise it fails.
@@ -54,7 +54,7 @@ func TestKeepCommandWithUnsetNeverLosesLiveValue(t *testing.T) {
 				t.Fatal(err)
 			}
 			s := &snapshot.State{App: child.App, Application: &unstructured.Unstructured{Object: content}, Children: []*children.Child{child}}
-			change, err := Keep(s, childtest.Select(tc.field), keep.Options{Unset: true})
+			change, err := Keep(s, childtest.Select(tc.field), specedit.Options{Unset: true})
 			switch {
 			case tc.lost != "":
 				if err == nil || !strings.HasPrefix(err.Error(), "only the operator owns "+tc.lost+" of deployment/web") {

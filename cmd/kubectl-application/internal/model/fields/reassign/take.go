@@ -293,8 +293,8 @@ func adviceForUnsetField(child *children.Child, path fieldpath.Path) string {
 	return fmt.Sprintf("set %s of the Application first, or remove the field with --remove", words.Path(source.Path))
 }
 
-// TakeAll calls Take for each object with selected fields.
-func TakeAll(s *snapshot.State, selection *children.Selection) ([]*Change, error) {
+// TakeSelected calls Take for each object with selected fields.
+func TakeSelected(s *snapshot.State, selection *children.Selection) ([]*Change, error) {
 	var changes []*Change
 	for _, object := range children.Objects {
 		child, err := s.Child(object)

@@ -80,7 +80,7 @@ func (r *request) planFor(number int64) (*Plan, error) {
 	switch app := r.state.App; {
 	case len(app.Status.History) == 0:
 		p.warn("Application %s has no status.history, so revision %d was chosen without a record of the revisions that worked", app.Name, p.number)
-	case revision.HealthOf(r.state, p.ReplicaSet) == revision.Unknown:
+	case revision.GradeOf(r.state, p.ReplicaSet) == revision.Unknown:
 		p.warn("revision %d is older than status.history, so it is not known whether it worked", p.number)
 	}
 	return p, nil
@@ -97,12 +97,12 @@ func (r *request) planForNumber(number int64) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch health := revision.HealthOf(r.state, c.replicaSet); {
-	case health == revision.Failing:
+	switch grade := revision.GradeOf(r.state, c.replicaSet); {
+	case grade == revision.Failing:
 		p.warn("the pods of revision %d are failing", number)
-	case health == revision.Crashed:
+	case grade == revision.Crashed:
 		p.warn("revision %d crashed soon after its rollout", number)
-	case health != revision.Served && len(app.Status.History) > 0:
+	case grade != revision.Served && len(app.Status.History) > 0:
 		p.warn("revision %d is not in status.history, so it may never have rolled out", number)
 	}
 	return p, nil
@@ -116,7 +116,7 @@ func (r *request) planForHeldBackSpec(ranked []revision.Ranked) (plan *Plan, isD
 		return nil, false, nil
 	}
 	for _, c := range ranked {
-		if c.Health == revision.Unknown && len(app.Status.History) > 0 {
+		if c.Grade == revision.Unknown && len(app.Status.History) > 0 {
 			break // the remaining revisions are older than the history
 		}
 		p, err := r.restore(candidate{c.ReplicaSet, c.Number})
@@ -127,7 +127,7 @@ func (r *request) planForHeldBackSpec(ranked []revision.Ranked) (plan *Plan, isD
 		if err := r.hotfixError(p); err != nil {
 			return nil, true, err // the revision equals the spec, but a hotfix has overwritten the live pod template
 		}
-		if r.isManual && c.Health == revision.Served {
+		if r.isManual && c.Grade == revision.Served {
 			p.Running = r.laterRunningRelease(p)
 		}
 		if p.Running != nil {
@@ -161,11 +161,11 @@ func (r *request) laterRunningRelease(ofSpec *Plan) *Plan {
 	}
 
 	// A removal by hand leaves no claim, so it looks like a release. Resuming would bring the fields back.
-	health := revision.HealthOf(r.state, running)
-	if health == revision.Served {
+	grade := revision.GradeOf(r.state, running)
+	if grade == revision.Served {
 		return nil
 	}
-	p.MayBeRemovalByHand = health != revision.Crashed && health != revision.Failing
+	p.MayBeRemovalByHand = grade != revision.Crashed && grade != revision.Failing
 	return p
 }
 

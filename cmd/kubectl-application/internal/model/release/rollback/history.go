@@ -19,7 +19,7 @@ type Entry struct {
 	Image  string
 	// RolledOut is zero if status.history lacks the revision.
 	RolledOut time.Time
-	Health    revision.Health
+	Grade     revision.Grade
 	// IsCurrent is set if the Deployment has the revision's pod template, and IsDeleted if its ReplicaSet is known to be gone.
 	IsCurrent, IsDeleted bool
 	// Command restores the revision. It is empty for the current revision, for any that Rank does not offer, and during a conflict.
@@ -40,7 +40,7 @@ func History(target shell.Target, s *snapshot.State) (entries []Entry) {
 			IsDeleted: !s.PodsReadAt.IsZero() && s.ReplicaSetsErr == nil,
 		}
 		if recorded.Crashed {
-			entry.Health = revision.Crashed
+			entry.Grade = revision.Crashed
 		}
 		entries = append(entries, entry)
 	}
@@ -57,7 +57,7 @@ func replicaSetEntries(target shell.Target, s *snapshot.State) (entries []Entry)
 		recorded, _ := revision.Recorded(s.App, rs)
 		entry := Entry{
 			Number: revision.Number(rs), Image: revision.Image(s.App, rs), RolledOut: recorded.Time.Time,
-			Health: revision.HealthOf(s, rs), IsCurrent: rs == current,
+			Grade: revision.GradeOf(s, rs), IsCurrent: rs == current,
 		}
 		if canRollBack && !entry.IsCurrent && slices.ContainsFunc(ranked, func(r revision.Ranked) bool { return r.ReplicaSet == rs }) {
 			entry.Command = revisionCommand(target, s.App.Name, entry.Number)

@@ -16,7 +16,7 @@ import (
 func CheckTarget(s *snapshot.State, target *appsv1.ReplicaSet) error {
 	current := revision.Current(s.Deployment, s.ReplicaSets)
 	for _, r := range revision.Rank(s) {
-		hasWorked := r.Health == revision.Served || r.ReplicaSet.Status.AvailableReplicas > 0
+		hasWorked := r.Grade == revision.Served || r.ReplicaSet.Status.AvailableReplicas > 0
 		switch {
 		case r.ReplicaSet.UID == target.UID:
 			return nil

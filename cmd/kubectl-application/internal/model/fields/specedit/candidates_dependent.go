@@ -1,4 +1,4 @@
-package keep
+package specedit
 
 import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"

@@ -1,4 +1,4 @@
-package keep_test
+package specedit_test
 
 import (
 	"errors"
@@ -10,7 +10,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts/conflictstest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/keep"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
@@ -35,8 +35,8 @@ func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
 		"web":            {dryRuns: 100, left: n},
 	} {
 		dryRuns := 0
-		kept, err := keep.FindEdit(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{},
-			keep.Options{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+		kept, err := specedit.FindEdit(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{},
+			specedit.Options{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 				dryRuns++
 				if strings.Contains(fmt.Sprint(edited.Object), rejected) {
 					return nil, errors.New("rejected")
