@@ -45,7 +45,7 @@ func unprotected(target shell.Target, s *snapshot.State) (all []Warning) {
 		all = append(all, Warning{Reason: reasonUnprotected, Remedy: protect, Message: fmt.Sprintf(
 			`"kubectl apply --prune" can delete these objects, because they have the label %s: %s.`, deploytools.ApplySetLabel, strings.Join(inApplySet, ", "))})
 	}
-	for _, tool := range deploytools.All() {
+	for _, tool := range deploytools.Pruning() {
 		if objects := lacking[tool]; len(objects) > 0 {
 			all = append(all, Warning{
 				Reason: reasonUnprotected,

@@ -26,22 +26,10 @@ type keepAnnotation struct {
 	isList bool
 }
 
-// keepAnnotations has no entry for a tool that deletes nothing itself.
-var keepAnnotations = map[*Tool][]keepAnnotation{
-	Helm: {{key: "helm.sh/resource-policy", value: "keep"}},
-	Flux: {{key: "kustomize.toolkit.fluxcd.io/prune", value: "disabled"}},
-	// Prune concerns a sync, and Delete the deletion of Argo CD's own application. Without IgnoreExtraneous, an object
-	// that is not pruned keeps that application OutOfSync.
-	ArgoCD: {
-		{key: "argocd.argoproj.io/sync-options", value: "Prune=false,Delete=false", isList: true},
-		{key: "argocd.argoproj.io/compare-options", value: "IgnoreExtraneous", isList: true},
-	},
-}
-
 func keepAnnotationByKey(key string) (keepAnnotation, bool) {
-	for _, ofTool := range keepAnnotations {
-		if n := slices.IndexFunc(ofTool, func(a keepAnnotation) bool { return a.key == key }); n >= 0 {
-			return ofTool[n], true
+	for _, t := range table {
+		if n := slices.IndexFunc(t.keep, func(a keepAnnotation) bool { return a.key == key }); n >= 0 {
+			return t.keep[n], true
 		}
 	}
 	return keepAnnotation{}, false
@@ -49,8 +37,8 @@ func keepAnnotationByKey(key string) (keepAnnotation, bool) {
 
 // DescribeKeep names the tool's keep annotations, for use in a sentence.
 func (t *Tool) DescribeKeep() string {
-	quoted := make([]string, 0, len(keepAnnotations[t]))
-	for _, a := range keepAnnotations[t] {
+	quoted := make([]string, 0, len(t.keep))
+	for _, a := range t.keep {
 		quoted = append(quoted, strconv.Quote(a.key+": "+a.value))
 	}
 	return strings.Join(quoted, " and ")
@@ -100,9 +88,9 @@ func foreignMarks(live, desired *unstructured.Unstructured) *metav1.ObjectMeta {
 
 func protections(live, desired *unstructured.Unstructured, tracking []*Tool) []Protection {
 	var all []Protection
-	for _, t := range All() {
-		own := make([]Protection, 0, len(keepAnnotations[t]))
-		for _, wanted := range keepAnnotations[t] {
+	for _, t := range Pruning() {
+		own := make([]Protection, 0, len(t.keep))
+		for _, wanted := range t.keep {
 			_, inSpec := desired.GetAnnotations()[wanted.key]
 			own = append(own, Protection{Tool: t, Object: live, InSpec: inSpec, wanted: wanted})
 		}

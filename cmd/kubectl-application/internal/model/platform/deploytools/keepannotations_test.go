@@ -19,7 +19,7 @@ func withMetadata(t *testing.T, metadata string) *unstructured.Unstructured {
 }
 
 func TestKeepAnnotationPreservesExistingArgoCDSyncOptions(t *testing.T) {
-	sync, compare := keepAnnotations[ArgoCD][0], keepAnnotations[ArgoCD][1]
+	sync, compare := ArgoCD.keep[0], ArgoCD.keep[1]
 	for _, c := range []struct {
 		wanted        keepAnnotation
 		current, want string
@@ -139,7 +139,7 @@ func TestProtectionsFollowTheTrackingMarks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var deployers []*Tool
 			for _, p := range Protections(withMetadata(t, c.live), withMetadata(t, c.desired)) {
-				if p.wanted != keepAnnotations[p.Tool][0] {
+				if p.wanted != p.Tool.keep[0] {
 					continue
 				}
 				deployers = append(deployers, p.Deployer())

@@ -30,6 +30,9 @@ type Tool struct {
 	// adds are the key prefixes of the labels and annotations that it adds to each manifest. Unlike marks, they include
 	// keys that other programs use too.
 	adds []string
+	// keep has the annotations that stop it from deleting an object whose manifest has left its source. It is empty if the
+	// tool deletes nothing itself.
+	keep []keepAnnotation
 
 	// migratesUpdates are the managers whose Update entries it folds into its own entry before it applies.
 	migratesUpdates []string
@@ -62,6 +65,7 @@ var (
 		Name: "Helm", Manager: "helm", hook: helmHook,
 		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy},
+		keep:            []keepAnnotation{{key: "helm.sh/resource-policy", value: "keep"}},
 		migratesUpdates: []string{"helm"},
 	}
 	// ArgoCD can track by a label of any name, so only its field manager may reveal it.
@@ -69,7 +73,13 @@ var (
 		Name: "Argo CD", Manager: "argocd-controller",
 		Forces: true, hook: "argocd.argoproj.io/hook",
 		marks: []string{argoCDTrackingID, "argocd.argoproj.io/instance"}, managerIsMark: true,
-		adds:            []string{argoCDTrackingID, v1alpha1.LabelInstance},
+		adds: []string{argoCDTrackingID, v1alpha1.LabelInstance},
+		// Prune concerns a sync, and Delete the deletion of Argo CD's own application. Without IgnoreExtraneous, an object
+		// that is not pruned keeps that application OutOfSync.
+		keep: []keepAnnotation{
+			{key: "argocd.argoproj.io/sync-options", value: "Prune=false,Delete=false", isList: true},
+			{key: "argocd.argoproj.io/compare-options", value: "IgnoreExtraneous", isList: true},
+		},
 		migratesUpdates: []string{"argocd-controller", ClientSideManager}, MigratesLate: true, migratesEarly: ClientSideManager,
 	}
 	// Flux is Flux's kustomize-controller.
@@ -78,6 +88,7 @@ var (
 		Forces: true,
 		marks:  []string{record.FluxKustomizationLabel}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
+		keep:            []keepAnnotation{{key: "kustomize.toolkit.fluxcd.io/prune", value: "disabled"}},
 		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
 		MigratesLate: true, // its first apply is a dry run
 	}
@@ -91,6 +102,7 @@ var (
 	// Kubectl is kubectl apply --server-side. IsClientSide recognises the other kind of apply.
 	Kubectl = &Tool{Name: "kubectl", Manager: kube.KubectlManager, migratesUpdates: []string{ClientSideManager}, MigratesLate: true}
 
+	// table has all known tools. A new tool needs only its entry here.
 	table = []*Tool{Helm, ArgoCD, Flux, FluxHelm, Kubectl}
 )
 

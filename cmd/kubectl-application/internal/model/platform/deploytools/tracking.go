@@ -29,7 +29,7 @@ func isTrackingMark(key, value string) bool {
 	if key == ApplySetLabel || key == together.RestoreLabel || key == veleroBackupLabel {
 		return true
 	}
-	return slices.ContainsFunc(All(), func(t *Tool) bool { return t.isMark(key, value) })
+	return slices.ContainsFunc(table, func(t *Tool) bool { return t.isMark(key, value) })
 }
 
 // HasArgoCDInstanceLabel reports whether an object's own label app.kubernetes.io/instance is Argo CD's tracking label.
@@ -70,15 +70,15 @@ func (t *Tool) Tracks(object metav1.Object) bool {
 	return t.managerIsMark && slices.ContainsFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == t.Manager })
 }
 
-// All returns the tools that delete an object when it is removed from their source, such as a chart or a Git
-// repository.
-func All() []*Tool {
-	return slices.DeleteFunc(slices.Clone(table), func(t *Tool) bool { return len(keepAnnotations[t]) == 0 })
+// Pruning returns the tools that delete an object when it is removed from their source, such as a chart or a Git
+// repository. Those are the tools with keep annotations.
+func Pruning() []*Tool {
+	return slices.DeleteFunc(slices.Clone(table), func(t *Tool) bool { return len(t.keep) == 0 })
 }
 
 // Of returns the tools that track an object, and would delete it if it were removed from their source.
 func Of(object metav1.Object) []*Tool {
-	tracking := slices.DeleteFunc(All(), func(t *Tool) bool { return !t.Tracks(object) })
+	tracking := slices.DeleteFunc(Pruning(), func(t *Tool) bool { return !t.Tracks(object) })
 	// A chart that another tool has rendered, as Argo CD does, has Helm's label but no release.
 	if len(tracking) > 1 && !isReleased(object) {
 		return slices.DeleteFunc(tracking, func(t *Tool) bool { return t == Helm })
@@ -104,7 +104,7 @@ func Warnings(object *unstructured.Unstructured) []string {
 	var sentences []string
 	for _, t := range Of(object) {
 		noun, pronoun := "annotation", "that annotation"
-		if len(keepAnnotations[t]) > 1 {
+		if len(t.keep) > 1 {
 			noun, pronoun = "annotations", "them"
 		}
 		sentences = append(sentences, fmt.Sprintf(
