@@ -12,7 +12,7 @@ func (p Protection) Deployer() *Tool {
 
 // Leaving describes the edits that the tool's source needs after an adoption, and the actions that still delete the
 // adopted objects. The sentences call those objects "them".
-func (t *Tool) Leaving() []string { return leaving[t] }
+func (t *Tool) Leaving() []string { return t.leaving }
 
 // HelmPage is the manual's page on moving a chart so that all its values keep working.
 const HelmPage = "deploy/docs/adopt-helm.md"
@@ -34,8 +34,8 @@ const (
 
 // Helm's upgrade and rollback read the keep annotation from the live object, but uninstall reads it from the stored
 // manifest: https://github.com/helm/helm/issues/10890.
-var leaving = map[*Tool][]string{
-	Helm: {
+var (
+	leavingHelm = []string{
 		adoptEveryRelease,
 		useExampleChart,
 		"Upgrade the release with those values, and this once with --take-ownership. " + changeNothingYet,
@@ -47,8 +47,8 @@ var leaving = map[*Tool][]string{
 			"It ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. Helm 4 can fail with a conflict even if they are unchanged, " +
 			"and an upgrade that is forced to replace objects removes the annotation.",
-	},
-	FluxHelm: {
+	}
+	leavingFluxHelm = []string{
 		adoptEveryRelease,
 		useExampleChart,
 		"Put those values into the HelmRelease, and let Flux upgrade the release. " + changeNothingYet,
@@ -56,16 +56,16 @@ var leaving = map[*Tool][]string{
 			"revision has their manifests. Helm's uninstall ignores the annotation on live objects.",
 		"Do not upgrade with the old manifests. The upgrade can fail with a conflict even if they are unchanged, " +
 			"and one that is forced to replace objects removes the annotation.",
-	},
-	Flux: {
+	}
+	leavingFlux = []string{
 		replaceInOneCommit,
 		"Pruning their namespace still deletes them. If the namespace is in the source, leave it there.",
-	},
-	ArgoCD: {
+	}
+	leavingArgoCD = []string{
 		replaceInOneCommit,
 		"Make Argo CD delete in the background, because no annotation protects them from its default, foreground deletion. " +
 			"Give its application the sync option PrunePropagationPolicy=background and, in place of its present finalizer, " +
 			`resources-finalizer.argocd.argoproj.io/background. Run "argocd app delete" only with --propagation-policy=background.`,
 		"The annotations do not protect them from the pruning of their namespace, or from a sync with the option Replace or Force.",
-	},
-}
+	}
+)

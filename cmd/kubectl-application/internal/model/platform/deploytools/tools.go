@@ -33,6 +33,8 @@ type Tool struct {
 	// keep has the annotations that stop it from deleting an object whose manifest has left its source. It is empty if the
 	// tool deletes nothing itself.
 	keep []keepAnnotation
+	// leaving has the sentences of Leaving. A tool with keep annotations needs them.
+	leaving []string
 
 	// migratesUpdates are the managers whose Update entries it folds into its own entry before it applies.
 	migratesUpdates []string
@@ -66,6 +68,7 @@ var (
 		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy},
 		keep:            []keepAnnotation{{key: "helm.sh/resource-policy", value: "keep"}},
+		leaving:         leavingHelm,
 		migratesUpdates: []string{"helm"},
 	}
 	// ArgoCD can track by a label of any name, so only its field manager may reveal it.
@@ -80,6 +83,7 @@ var (
 			{key: "argocd.argoproj.io/sync-options", value: "Prune=false,Delete=false", isList: true},
 			{key: "argocd.argoproj.io/compare-options", value: "IgnoreExtraneous", isList: true},
 		},
+		leaving:         leavingArgoCD,
 		migratesUpdates: []string{"argocd-controller", ClientSideManager}, MigratesLate: true, migratesEarly: ClientSideManager,
 	}
 	// Flux is Flux's kustomize-controller.
@@ -89,6 +93,7 @@ var (
 		marks:  []string{record.FluxKustomizationLabel}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
 		keep:            []keepAnnotation{{key: "kustomize.toolkit.fluxcd.io/prune", value: "disabled"}},
+		leaving:         leavingFlux,
 		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
 		MigratesLate: true, // its first apply is a dry run
 	}
@@ -97,6 +102,7 @@ var (
 		Name: "Flux", Manager: "helm-controller", hook: helmHook, correctsDrift: true,
 		marks:           []string{helmReleaseMark},
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy, "helm.toolkit.fluxcd.io/"},
+		leaving:         leavingFluxHelm,
 		migratesUpdates: []string{"helm-controller"},
 	}
 	// Kubectl is kubectl apply --server-side. IsClientSide recognises the other kind of apply.
