@@ -1,4 +1,4 @@
-// Package reported reads what the operator has reported on an Application, in its conditions, their messages and its
+// Package reported reads the operator's reports on an Application: its conditions, their messages and its
 // Events. It sends no requests.
 //
 // Users mix releases of the operator and the plugin, so code that depends on the operator's wording belongs here, and must

@@ -26,7 +26,7 @@ const orphanNote = "The Deployment and the Service are kept if this Application 
 	"Argo CD must prune in the background for that. Keep this line. " +
 	"Without it, a revert or a helm rollback to before the adoption deletes the workload."
 
-// policyNote is the short form's comment. It is for whoever retires the service, long after orphanAdvice was printed.
+// policyNote is the short form's comment. It is for the person who retires the service, long after orphanAdvice was printed.
 const policyNote = "Under Orphan, the pods keep running even if you retire the service. " +
 	"Change it to Delete once you will no longer revert the adoption, because a revert then deletes the pods."
 

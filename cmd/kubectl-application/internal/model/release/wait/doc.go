@@ -14,7 +14,7 @@
 //  6. failAtZero fails a release that was scaled to zero while its pods were failing (rule_zero.go).
 //  7. addConflict reports a conflict on another child, which was set aside to judge the pods first (rule_conflict.go).
 //
-// The rules rely on what the Tracker remembers of the pods from earlier reads (pods_*.go).
+// The rules rely on the Tracker's record of the pods from earlier reads (pods_*.go).
 //
 // # The automatic rollback
 //
