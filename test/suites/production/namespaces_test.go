@@ -58,8 +58,8 @@ var _ = It("A watched namespace that loses or lacks permissions affects no other
 	kubectl(ctx, "delete", "rolebinding/operator", "--namespace="+deleted)
 	Eventually(func() cluster.Events {
 		network.CutOff(faultproxy.Match{Namespace: deleted})
-		return requests(since, cluster.InNamespace(deleted), cluster.OnResource("horizontalpodautoscalers"), cluster.WithCode(http.StatusForbidden),
-			func(request cluster.Event) bool { return request.Verb == "list" })
+		// The denied request can be a list or a watch: client-go lists again only if the broken watch was younger than a second.
+		return requests(since, cluster.InNamespace(deleted), cluster.OnResource("horizontalpodautoscalers"), cluster.WithCode(http.StatusForbidden))
 	}).WithPolling(time.Second).ShouldNot(BeEmpty())
 	expectRelease("web", 3)
 	expectRelease("new", 3)
