@@ -109,3 +109,24 @@ func TestWorkQueueDelayFollowsRetryTimeOfStatusWrite(t *testing.T) {
 		s.clock.SetTime(s.clock.Now().Add(got))
 	}
 }
+
+func TestFailedStatusWriteIsRetriedSoonOnceTheWatchHasCaughtUp(t *testing.T) {
+	r, s, _ := newReconciler(t)
+
+	// The first reconcile loses a race, and the second waits for the next version.
+	s.fails["apply status"] = fixture.StaleVersion()
+	for range 2 {
+		if _, err := reconcileOnce(t, r); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	s.cached["Application"].SetResourceVersion("next")
+	s.fails["apply status"] = fixture.StatusError(503, "ServiceUnavailable", "later")
+	if _, err := reconcileOnce(t, r); err == nil {
+		t.Fatal("the failure of the status is not returned")
+	}
+	if got := r.RateLimiter().When(ctrl.Request{NamespacedName: fixture.WebKey}); got > r.Pacer.Min {
+		t.Errorf("retry in %s, want at most %s", got, r.Pacer.Min)
+	}
+}
