@@ -46,3 +46,21 @@ var _ = It("The keep command says that an added variable has no conflict and is 
 	}
 	Expect(succeeds(ctx, "keep", "web", container+".image", "--yes")).To(ContainSubstring("Nothing needs to be changed"))
 })
+
+var _ = It("The keep command refuses a repeated variable, and copies its value once the duplicate is gone", func(ctx SpecContext) {
+	const variables = "/spec/template/spec/containers/0/env/"
+	givenSynced(ctx, "{image: a:1, env: [{name: LEVEL, value: info}]}")
+	mustKubectl(ctx, "patch", "deployment/web", "--type=json", `--patch=[{"op":"add","path":"`+variables+`-","value":{"name":"LEVEL","value":"debug"}}]`)
+	awaitConflicts(ctx)
+
+	refused := plugin(ctx, "keep", "web", "--all", "--yes")
+	Expect(theApplication(ctx).Spec.Env).To(ConsistOf(HaveField("Value", HaveValue(Equal("info")))))
+	Expect(refused.code).To(Equal(1))
+	Expect(refused.stdout + refused.stderr).To(MatchRegexp(`env\[name="LEVEL"\] more than once`))
+
+	mustKubectl(ctx, "patch", "deployment/web", "--type=json", `--patch=[{"op":"remove","path":"`+variables+`0"}]`)
+	succeeds(ctx, "keep", "web", "--all", "--yes")
+	givenSynced(ctx, "{image: a:1, env: [{name: LEVEL, value: debug}]}")
+	expectNextRelease(ctx, "env: [{name: LEVEL, value: warn}]")
+	Expect(assignments(theContainer(ctx))).To(Equal([]string{"LEVEL=warn"}))
+})

@@ -31,6 +31,10 @@ func (k *Kept) adviceByHand(child *children.Child, field ownership.FieldConflict
 	if IsRules(child, field.Conflicts[0].Path) {
 		return RulesAdvice
 	}
+	if field.Conflicts[0].IsRepeated() {
+		return fmt.Sprintf("%s has %s more than once, which the Application cannot express. "+
+			"To keep one of the entries, remove the others with kubectl edit, and then run keep", child.Reference(), field.Field)
+	}
 	if k.checks > maxChecks || options.Unset {
 		return ""
 	}

@@ -38,6 +38,9 @@ func (k *Kept) newConflict(application *unstructured.Unstructured, child *childr
 // candidates returns the edits that may end the conflict, the best first.
 func (c *conflict) candidates(options Options) iter.Seq[*Edit] {
 	return func(yield func(*Edit) bool) {
+		if c.field.Conflicts[0].IsRepeated() && !options.Unset {
+			return // the spec cannot repeat an item, and without the item it would lose the value
+		}
 		generators := []func() []*Edit{c.copyLiveValue, c.removeFromSpec}
 		if options.Unset {
 			generators = generators[1:]
