@@ -42,6 +42,48 @@ var _ = Describe("A field that a hotfix has added", func() {
 			MatchRegexp(`(?s)keep web --all.*take web --all.*<b>To remove the added fields[^\n]*--remove`), "the page should offer the removal last")
 	})
 
+	It("is named at the end of the message without a conflict too, until the spec has it", func(ctx SpecContext) {
+		message := func(ctx context.Context) string { return theApplication(ctx).Status.Message }
+		givenSynced(ctx, "{image: a:1, "+before+"}")
+		mustKubectl(ctx, "rollout", "restart", "deployment/web")
+		edit(ctx, "Reloader", theDeployment(ctx), containerPatch("env: [{name: STAKATER_SETTINGS_CONFIGMAP, value: '1'}]"))
+		edit(ctx, "injector", theDeployment(ctx), "spec: {template: {spec: {containers: [{name: mesh, image: mesh}]}}}")
+		givenSynced(ctx, "{image: a:2, "+before+"}")
+		Expect(message(ctx)).NotTo(ContainSubstring("hotfix"))
+
+		By("adding a variable")
+		mustKubectl(ctx, "set", "env", "deployment/web", "SKIP=secret-value")
+		endInVariable := And(MatchRegexp(`\. A hotfix has added [^:]+: \Q%s\E$`, addedVariable), Not(ContainSubstring("secret-value")))
+		Eventually(ctx, message).Should(endInVariable)
+		Expect(theApplication(ctx).Status.Conditions).To(HaveEach(HaveField("Message", Not(ContainSubstring("hotfix")))))
+		for _, command := range []string{"status web", "tree web", "conflicts web", "owners web --output=html"} {
+			Expect(plugin(ctx, strings.Fields(command)...).stdout).NotTo(ContainSubstring("A hotfix has added"), command)
+		}
+
+		By("releasing, under Yield and during a pause")
+		for _, fields := range []string{"image: a:3", "image: a:4, conflictPolicy: Yield", "image: a:5, paused: true"} {
+			givenHandled(ctx, "{"+fields+", "+before+"}")
+			Expect(message(ctx)).To(endInVariable, fields)
+		}
+
+		By("putting the variable into the spec")
+		givenSynced(ctx, "{image: a:5, "+withAdded+"}")
+		Expect(message(ctx)).NotTo(ContainSubstring("hotfix"))
+	})
+
+	It("is still named after later reconciles if it is no list item, and no longer once it is removed", func(ctx SpecContext) {
+		givenSynced(ctx, "{image: a:1}")
+		mustKubectl(ctx, "patch", "deployment/web", "--patch="+containerPatch("args: [--skip-auth]"))
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", HaveSuffix("args")))
+
+		mustKubectl(ctx, "patch", "deployment/web", "--subresource=status", "--patch=status: {replicas: 1, observedGeneration: 2}")
+		Eventually(ctx, theApplication).Should(HaveField("Status.DeploymentStatus.Replicas", BeEquivalentTo(1)))
+		Expect(theApplication(ctx).Status.Message).To(HaveSuffix("args"))
+
+		mustKubectl(ctx, "patch", "deployment/web", "--patch="+containerPatch("args: null"))
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", Not(ContainSubstring("hotfix"))))
+	})
+
 	It("is named once under Yield, beside the command that removes it", func(ctx SpecContext) {
 		givenHotfix(ctx, before+", conflictPolicy: Yield")
 		screen, removal, _ := strings.Cut(statusText(ctx), "take web --remove")
