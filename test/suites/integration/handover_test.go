@@ -166,6 +166,50 @@ var _ = Describe("spec.replicas", suite.Core, func() {
 		expectNoFailures()
 	})
 
+	It("does not overwrite a count that follows a scale to zero, also if the operator restarts", func(ctx SpecContext) {
+		byScaling := onDeployment(replicasField, "", byUpdate, "scale")
+		given(ctx, scaledSpec)
+		counted := countReplicas(ctx)
+		kubectl(ctx, "scale", "deployment/web", "--replicas=0")
+		Eventually(ctx, application).Should(haveConflicts(byScaling))
+		whileOperatorIsDown(ctx, func() { kubectl(ctx, "scale", "deployment/web", "--replicas=1") })
+		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("which is 1 ")))
+		expectQuietRestart(ctx)
+
+		By("pausing the Application, and releasing under Yield")
+		write(ctx, "{image: registry.example/web:2, replicas: 3, paused: true}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "False", v1alpha1.ReasonPaused))
+		write(ctx, "{image: registry.example/web:2, replicas: 3, conflictPolicy: Yield}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", v1alpha1.ReasonFieldsYielded))
+		rollOut(ctx)
+		Eventually(ctx, application).Should(haveCondition("Ready", "True", v1alpha1.ReasonRolledOut))
+
+		By("keeping the count, and changing it in the next release")
+		given(ctx, "{image: registry.example/web:2, replicas: 1}")
+		given(ctx, "{image: registry.example/web:3, replicas: 2}")
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 0, 1, 2}))
+		Expect(eventNotes(ctx, v1alpha1.ReasonRestored)).To(BeEmpty())
+	})
+
+	DescribeTable("replaces an unowned count that the status does not list:", func(ctx SpecContext, scaleToFive func(SpecContext)) {
+		given(ctx, scaledSpec)
+		scaleToFive(ctx)
+		Eventually(ctx, deployment).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3))))
+		eventuallySynced(ctx)
+	},
+		Entry("the count of a scale whose claim was dropped by hand", func(ctx SpecContext) {
+			kubectl(ctx, "scale", "deployment/web", "--replicas=5")
+			Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
+			dropManager(ctx, "kubectl", deploymentStub())
+		}),
+		Entry("a count that follows a zero which the operator has not seen", func(ctx SpecContext) {
+			whileOperatorIsDown(ctx, func() {
+				kubectl(ctx, "scale", "deployment/web", "--replicas=0")
+				kubectl(ctx, "scale", "deployment/web", "--replicas=5")
+			})
+		}),
+	)
+
 	It("overwrites an autoscaler's count that has no recorded owner, and conflicts when the autoscaler scales again", func(ctx SpecContext) {
 		By("scaling while the field has no owner, so that the API server records no manager for the scale")
 		given(ctx, unscaledSpec)

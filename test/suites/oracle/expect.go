@@ -84,6 +84,9 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 		}
 	}
 	conflicting := conflictingFields(kind, desired, flat, owners)
+	if kind == deployment && followsScaleToZero(app, desired, flat, owners) {
+		conflicting = append(conflicting, conflict{kind: kind, field: replicasPath, owner: scaler})
+	}
 	applied := fields{}
 	for path, value := range desired {
 		if _, stored := flat[path]; !stored && value == "" && len(owners.others(path)) > 0 {
@@ -117,7 +120,7 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 		result.applied = applied
 		if len(conflicting) > 0 {
 			result.reason = reasonFieldsYielded
-			result.abandoned = isAbandoned(conflicting)
+			result.abandoned = isAbandoned(conflicting, flat[replicasPath] == int64(0))
 		}
 	}
 	if lost && result.reason != reasonInvalid {
@@ -162,12 +165,13 @@ func conflictingFields(kind string, desired, live fields, owners ownership) []co
 	return conflicting
 }
 
-// isAbandoned reports whether a conflicting field has only placeholder owners (scaler or before-first-apply), which
-// never release it.
-func isAbandoned(conflicting []conflict) bool {
+// isAbandoned reports whether a conflicting field has only placeholder owners (before-first-apply, or scaler at zero
+// replicas), which never release it.
+func isAbandoned(conflicting []conflict, isAtZero bool) bool {
 	return slices.ContainsFunc(conflicting, func(one conflict) bool {
 		return !slices.ContainsFunc(conflicting, func(c conflict) bool {
-			return c.field == one.field && c.owner != scaler && c.owner.name != unknownName
+			isStopped := c.owner == scaler && isAtZero
+			return c.field == one.field && !isStopped && c.owner.name != unknownName
 		})
 	})
 }
@@ -178,7 +182,24 @@ var scaler = owner{operation: "Update", subresource: "scale", apiVersion: "apps/
 // scaledToZero reports whether the field is a replica count of 0 without an owner. Only a write to the scale
 // subresource leaves that state: it removes the other claims, and adds none.
 func scaledToZero(kind, path string, current any, owners ownership) bool {
-	return kind == deployment && path == ".spec.replicas" && current == int64(0) && !owners.isOwned(path)
+	return kind == deployment && path == replicasPath && current == int64(0) && !owners.isOwned(path)
+}
+
+const replicasPath = ".spec.replicas"
+
+// followsScaleToZero reports whether an unowned count differs from the spec's, and the status lists it without a manager.
+// At rest, only the status shows whether the operator has seen the zero before that count.
+func followsScaleToZero(app *unstructured.Unstructured, desired, live fields, owners ownership) bool {
+	count, isDesired := desired[replicasPath]
+	if !isDesired || live.holds(replicasPath, count) || owners.isOwned(replicasPath) {
+		return false
+	}
+	listed, _, _ := unstructured.NestedSlice(app.Object, "status", "conflicts")
+	return slices.ContainsFunc(listed, func(item any) bool {
+		entry, _ := item.(map[string]any)
+		manager, _ := entry["manager"].(string)
+		return entry["field"] == replicasPath && manager == ""
+	})
 }
 
 func sortConflicts(conflicts []conflict) {

@@ -50,6 +50,19 @@ var _ = Describe("The warning webhook", func() {
 		Expect(kubectlApply("{image: registry.example/web:2, replicas: 5, port: 80, expose: ClusterIP}")).To(Equal(
 			"application.application.mycompany.io/web configured\n"), "a spec with the live value must cause no warning")
 
+		By("scaling to zero, and then to another count")
+		for _, count := range []string{"0", "1"} {
+			kubectl(ctx, "scale", "deployment/web", "--replicas="+count, "--namespace", namespace)
+			Eventually(func() string {
+				return kubectl(ctx, "get", "appl/web", "--output=jsonpath={.status.message}", "--namespace", namespace)
+			}).Should(ContainSubstring("which is %s ", count))
+		}
+		Expect(kubectlApply("{image: registry.example/web:3, replicas: 5, port: 80, expose: ClusterIP}")).To(HavePrefix(
+			"Warning: spec.replicas will not take effect: .spec.replicas of Deployment web has no recorded owner"))
+		kubectlApply("{image: registry.example/web:2, replicas: 1, port: 80, expose: ClusterIP}")
+		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
+		kubectl(ctx, "scale", "deployment/web", "--replicas=5", "--namespace", namespace)
+
 		By("changing only the Application's labels")
 		kubectlApply("{image: registry.example/web:2, replicas: 4, port: 80, expose: ClusterIP, conflictPolicy: Yield}")
 		Expect(kubectl(ctx, "label", "application.application.mycompany.io/web", "team=red", "--namespace", namespace)).NotTo(

@@ -49,6 +49,9 @@ func Cautions(target shell.Target, s *snapshot.State, found []Conflict, shown ..
 	}
 	cautions = append(cautions, heldBackCautions(target, s, ofChildren)...)
 	cautions = append(cautions, cautionsAtZero(s, ofChildren)...)
+	if slices.ContainsFunc(ofChildren, isUnownedCount) {
+		cautions = append(cautions, Caution{Text: "If a scaler sets the count, remove replicas from your manifest instead."})
+	}
 	cautions = append(cautions, excludedValueCautions(s)...)
 	if slices.ContainsFunc(ofChildren, isNewLoadBalancer) {
 		cautions = append(cautions, Caution{Text: "A load balancer can become public without its annotations and loadBalancerSourceRanges. " +
@@ -99,11 +102,9 @@ func heldBackCaution(target shell.Target, s *snapshot.State, settings string) Ca
 
 // cautionsAtZero warns that ending a conflict on zero replicas starts pods, which somebody may have stopped for a reason.
 func cautionsAtZero(s *snapshot.State, found []Conflict) []Caution {
-	at := slices.IndexFunc(found, isAtZero)
-	if at < 0 || s.Deployment == nil {
+	if !slices.ContainsFunc(found, isAtZero) || s.Deployment == nil {
 		return nil
 	}
-	count := found[at]
 	remedy := "apply a good one with replicas: 0 and hotfixPolicy: Absorb, wait until it is Ready, and then raise replicas."
 	if deploytools.GitOps(s.App) != nil {
 		remedy = "revert it in Git with replicas: 0 and hotfixPolicy: Absorb, wait until it is Ready, and then raise replicas in a second commit."
@@ -113,10 +114,11 @@ func cautionsAtZero(s *snapshot.State, found []Conflict) []Caution {
 		cautions = append(cautions, Caution{Text: "The other conflicts must end too. Absorb can deploy the Application's values " +
 			"of those fields, so first check that they are good."})
 	}
-	if slices.ContainsFunc(count.Owners, func(o Owner) bool { return o.Identity() == managedfields.ScaledToZero }) {
-		cautions = append(cautions, Caution{Text: "If a scaler sets the count, remove replicas from your manifest instead."})
-	}
 	return cautions
+}
+
+func isUnownedCount(c Conflict) bool {
+	return slices.ContainsFunc(c.Owners, func(o Owner) bool { return o.Identity() == managedfields.ScaledToZero })
 }
 
 // describeRestart names the image that would start.

@@ -131,7 +131,9 @@ func yielded(target shell.Target, s *snapshot.State, conflicting []conflicts.Con
 	var fields []fieldpath.Path
 	for i := range conflicting {
 		c := &conflicting[i]
-		isAbandoned := slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool { return o.Identity().IsOneTime() || o.Identity() == record.Kept })
+		isAbandoned := slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool {
+			return o.Identity().IsOneTime() || o.Identity() == record.Kept || o.Identity() == managedfields.ScaledToZero
+		})
 		if !c.Object.IsChild() {
 			continue
 		}
