@@ -33,7 +33,7 @@ var _ = Describe("A field that another manager owns with another value", suite.C
 		edit(ctx, "kubectl-edit", deploymentStub(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:hotfix"}]}}}}`)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-			And(ContainSubstring(imageField), ContainSubstring(`"kubectl-edit" owns`), ContainSubstring("which is registry.example/web:hotfix"))))
+			ContainSubstring(`"kubectl-edit" owns image, which is registry.example/web:hotfix`)))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:hotfix"))
 	})
 

@@ -138,7 +138,7 @@ var _ = Describe("spec.replicas", suite.Core, func() {
 		eventuallyReplicasOwnedBy(ctx)
 		Eventually(ctx, application).Should(And(
 			haveConflicts(byScaling),
-			haveCondition("Synced", "False", v1alpha1.ReasonFieldConflict, ContainSubstring("an unknown client set .spec.replicas")),
+			haveCondition("Synced", "False", v1alpha1.ReasonFieldConflict, ContainSubstring("an unknown client set replicas")),
 		))
 
 		By("changing the image and restarting the operator")

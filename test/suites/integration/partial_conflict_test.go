@@ -31,9 +31,9 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 			haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)),
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 				ContainSubstring(`"kubectl-edit" owns `+proxyImage),
-				ContainSubstring("Deployment web keeps its live value"),
+				ContainSubstring("blocked: in Deployment web"),
 				ContainSubstring(`"kubectl-patch" owns `+affinity),
-				ContainSubstring("Service web keeps its live value"))))
+				ContainSubstring("blocked: in Service web"))))
 		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate),

@@ -20,6 +20,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 		onlyChanged   = "hotfixPolicy: Absorb, env: [{name: LOG, value: debug}]"
 		withAdded     = "hotfixPolicy: Absorb, env: [{name: LOG, value: debug}, {name: SKIP, value: secret-value}]"
 	)
+	nameVariable := Or(ContainSubstring(addedVariable), ContainSubstring("added env SKIP"))
 	givenHotfix := func(ctx context.Context, fields string) {
 		givenSynced(ctx, "{image: a:1, "+fields+"}")
 		mustKubectl(ctx, "set", "env", "deployment/web", "LOG=debug", "SKIP=secret-value")
@@ -34,8 +35,8 @@ var _ = Describe("A field that a hotfix has added", func() {
 		givenHotfix(ctx, before)
 
 		for name, text := range textsBeforeDecision(ctx) {
-			Expect(text).To(ContainSubstring(addedVariable), name)
-			Expect(text).To(MatchRegexp(`Put them into \w+ manifest.*, or remove them`), name)
+			Expect(text).To(nameVariable, name)
+			Expect(text).To(MatchRegexp(`(?i)put (them|it) into \w+ manifest.*, or remove (them|it)`), name)
 			Expect(text).NotTo(MatchRegexp("secret-value|restartedAt|STAKATER|mesh"), name)
 		}
 		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(
@@ -53,7 +54,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 
 		By("adding a variable")
 		mustKubectl(ctx, "set", "env", "deployment/web", "SKIP=secret-value")
-		endInVariable := And(MatchRegexp(`\. A hotfix has added [^:]+: \Q%s\E$`, addedVariable), Not(ContainSubstring("secret-value")))
+		endInVariable := And(MatchRegexp(`\. A hotfix has added [^:]+: env SKIP$`), Not(ContainSubstring("secret-value")))
 		Eventually(ctx, message).Should(endInVariable)
 		Expect(theApplication(ctx).Status.Conditions).To(HaveEach(HaveField("Message", Not(ContainSubstring("hotfix")))))
 		for _, command := range []string{"status web", "tree web", "conflicts web", "owners web --output=html"} {
@@ -89,9 +90,9 @@ var _ = Describe("A field that a hotfix has added", func() {
 		screen, removal, _ := strings.Cut(statusText(ctx), "take web --remove")
 		Expect(removal).To(ContainSubstring(addedVariable))
 		for _, text := range []string{screen, syncedMessage(ctx)} {
-			_, rest, isNamed := strings.Cut(text, addedVariable)
+			_, rest, isNamed := strings.Cut(text, "SKIP")
 			Expect(isNamed).To(BeTrue(), text)
-			Expect(rest).NotTo(ContainSubstring(addedVariable))
+			Expect(rest).NotTo(ContainSubstring("SKIP"))
 		}
 	})
 
@@ -126,7 +127,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 
 	It("gets both ways out if it is a variable that an argument uses, and its removal is never the next command", func(ctx SpecContext) {
 		const using = ", envFrom: [{configMapRef: {name: settings}}], args: [$(SKIP)]"
-		offerBothWays := And(ContainSubstring(addedVariable), ContainSubstring("Copy them into"),
+		offerBothWays := And(nameVariable, MatchRegexp("Copy (them|such a variable) into"),
 			ContainSubstring("only if envFrom or the image sets"), Not(MatchRegexp("manifest (or Helm values )?need")))
 		givenHotfix(ctx, before+using)
 		for name, text := range textsBeforeDecision(ctx) {
@@ -154,7 +155,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 			Expect(recreatedPods(ctx).Volumes).To(ConsistOf(HaveField("Name", volume)))
 		}
 		sayThatItIsNeeded := func() OmegaMatcher {
-			return And(ContainSubstring(addedVolume), MatchRegexp("manifest (or Helm values )?need"), Not(MatchRegexp("--remove|remove them")))
+			return And(ContainSubstring(addedVolume), MatchRegexp("manifest (or Helm values )?need"), Not(MatchRegexp("--remove|remove (them|it)")))
 		}
 		BeforeEach(func(ctx SpecContext) {
 			givenSynced(ctx, "{image: a:1, "+mounting("data")+"}")

@@ -36,7 +36,7 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 		for _, spec := range []string{"{image: a:2}", absorbing("image: a:2")} {
 			givenHandled(ctx, spec)
 			Expect(theContainer(ctx).Image).To(Equal("a:fix"))
-			Expect(syncedMessage(ctx)).To(ContainSubstring("put it into the manifest or Helm values of Application web"))
+			Expect(syncedMessage(ctx)).To(ContainSubstring("and the Application's manifest or Helm values"))
 		}
 		givenSynced(ctx, absorbing("image: a:fix"))
 		expectNextRelease(ctx, "")

@@ -17,8 +17,8 @@ var _ = Describe("The advice on a hotfix", func() {
 		awaitConflicts(ctx)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
-		Entry("is to commit if Argo CD has applied it", "argocd-controller", "commit it to Application web in Git"),
-		Entry("is to edit the values if Helm has applied it", "helm", "put it into the manifest or Helm values of Application web"),
+		Entry("is to commit if Argo CD has applied it", "argocd-controller", "and the Application in Git"),
+		Entry("is to edit the values if Helm has applied it", "helm", "and the Application's manifest or Helm values"),
 	)
 
 	DescribeTable("names the whole part to remove, and the release then goes out:", func(ctx SpecContext, fields, hotfix, part, removal string) {
@@ -26,7 +26,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		edit(ctx, "kubectl-patch", theDeployment(ctx), containerPatch(hotfix))
 		givenHandled(ctx, absorbing("image: a:2"))
 		Expect(theApplication(ctx).Status.Message).To(And(
-			ContainSubstring(`delete all of .spec.template.spec.containers[name="app"].%s from the Deployment`, part),
+			ContainSubstring("delete all of %s from the Deployment", part),
 			Not(ContainSubstring("desired"))))
 		Expect(plugin(ctx, "conflicts", "web").stdout).To(And(ContainSubstring(part), Not(ContainSubstring("desired"))))
 
@@ -41,12 +41,12 @@ var _ = Describe("The advice on a hotfix", func() {
 			"volumeMounts: [{name: data, mountPath: /data}]", `volumeMounts[mountPath="/data"]`, "volumeMounts: null"),
 	)
 
-	DescribeTable("appears on the Deployment, and says that the hotfix stays", func(ctx SpecContext, manager string) {
+	DescribeTable("appears on the Deployment, and names the manager and the remedy", func(ctx SpecContext, manager string) {
 		givenSynced(ctx, "{image: a:1}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix", "--field-manager="+manager)
 		Eventually(func() string { return kubectl(ctx, "", "describe", "deployment/web", "--namespace="+namespace).stdout }).Should(And(
-			MatchRegexp(`Releases are blocked, and Deployment web keeps its live value: .*"%s"`, manager),
-			ContainSubstring("Application web"),
+			MatchRegexp(`Releases are blocked: in Deployment web, .*"%s"`, manager),
+			ContainSubstring("the Application's manifest"),
 			ContainSubstring("kubectl application resolve web"),
 			Not(ContainSubstring("not updated"))))
 	},
@@ -60,7 +60,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		mustKubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		Eventually(ctx, podUIDs).Should(BeEmpty())
 		givenHandled(ctx, "{image: a:1, replicas: 2}")
-		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("apply a good one with replicas: 0, wait until Application web is Ready"))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("apply a good one with replicas: 0, wait for Ready"))
 
 		before := replicaSetGeneration(ctx, "a:harmful")
 		restart(ctx)

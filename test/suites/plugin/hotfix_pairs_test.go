@@ -172,7 +172,7 @@ func (j *tracedJourney) checkTraces(ctx context.Context, g Gomega) {
 	// The opposite error: a setting that nobody has changed is reported.
 	for _, name := range []string{"replicas", "SKIP_AUTH"} {
 		if _, isChanged := j.byHand[name]; !isChanged {
-			g.Expect(app.Status.Message).NotTo(MatchRegexp(`%s(, which|"|\b[.;]|$)`, name), "%s has the value of the file", name)
+			g.Expect(app.Status.Message).NotTo(MatchRegexp(`%s, which|env %[1]s`, name), "%s has the value of the file", name)
 		}
 	}
 }

@@ -13,47 +13,57 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status/verdict"
 )
 
+// splitText is a message with a place for the cause of unavailable pods. Only that on a blocking conflict has a rest.
+type splitText struct{ lead, rest string }
+
+func (t splitText) String() string {
+	if t.rest == "" {
+		return t.lead
+	}
+	return phrase.Sentences(t.lead, t.rest)
+}
+
 // syncedMessage returns the message of Synced: the sentences on each child, and then those on the whole Application.
-func (f *facts) syncedMessage() string {
+func (f *facts) syncedMessage() splitText {
 	if f.throttling != "" {
-		return f.throttling
+		return splitText{lead: f.throttling}
 	}
 	app, sources, children := f.app, f.sources, f.children
 	added, addedFields := conflict.Added(app, children)
 	var blocked []*outcome.Result
+	var ofChildren []string
 	for _, child := range children {
 		if isBlocked(child) {
 			blocked = append(blocked, child)
+			continue
 		}
-	}
-	var ofChildren []string
-	for _, child := range children {
 		message := childMessage(app, sources, child, addedFields)
-		if len(blocked) > 0 && child == blocked[0] { // one message covers all blocked children
-			message = conflict.Blocked(app, sources, blocked, slices.ContainsFunc(children, isServiceOnOldPods))
-		}
 		if !slices.Contains(ofChildren, message) { // an invalid spec has the same message for all children
 			ofChildren = append(ofChildren, message)
 		}
 	}
-
 	message := phrase.Sentences(ofChildren...)
+
+	// One text covers all blocked children. A warning about later conflicts would bury its remedy.
+	if len(blocked) > 0 {
+		facts, advice := conflict.Blocked(app, sources, blocked, added, slices.ContainsFunc(children, isServiceOnOldPods))
+		return splitText{lead: facts, rest: phrase.Sentences(advice, message, pauseMessage(app, children), f.hints)}
+	}
+
 	if message == "" {
 		message = phrase.Sentences(inSyncMessage(children), scalingMessage(app, sources))
 	}
 	message = phrase.Sentences(message, added, pauseMessage(app, children), f.hints)
-
-	// A warning about later conflicts would bury the remedy for the current one.
 	if hasOutcome(children, outcome.Conflict) {
-		return message
+		return splitText{lead: message}
 	}
-	return phrase.Sentences(message, conflict.Shared(app, sources, children))
+	return splitText{lead: phrase.Sentences(message, conflict.Shared(app, sources, children))}
 }
 
 // childMessage is empty if a child simply matches the spec. It omits addedFields, which conflict.Added names.
 func childMessage(app *v1alpha1.Application, sources *desired.Sources, child *outcome.Result, addedFields []string) string {
 	if verdict.HasLostOwnership(child) {
-		return conflict.OwnershipLost(child)
+		return conflict.OwnershipLost(app, child)
 	}
 	//exhaustive:enforce
 	switch child.Outcome {

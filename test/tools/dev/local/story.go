@@ -49,9 +49,8 @@ const twoOwners = `…
 `
 
 // conflictMessage begins the README's message, after a user has scaled the Deployment.
-const conflictMessage = `Releases are blocked, and Deployment web keeps its live value: "kubectl" owns .spec.replicas, which is 5 (the Application has 3). ` +
-	"To keep a live value, put it into the manifest or Helm values of Application web, and deploy that. " +
-	"To discard a live value, give the Deployment the Application's value."
+const conflictMessage = `Releases are blocked: in Deployment web, "kubectl" owns replicas, which is 5 (the Application has 3). ` +
+	"Put a good value into both the Deployment and the Application's manifest or Helm values, and deploy that."
 
 // The commands of the README's tour. The demo checks their effects, and `make run` prints them.
 var (

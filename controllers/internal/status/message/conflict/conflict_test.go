@@ -81,11 +81,11 @@ func TestConflictListNamesFieldsAndManagersInStableOrder(t *testing.T) {
 			`.spec.template.spec.containers[name="app"].env[name="A.B"].value is owned by "x" (Apply)`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, listConflicts(nil, c.conflicts)); diff != "" {
+			if diff := cmp.Diff(c.want, listConflicts(nil, c.conflicts, maxNamedConflicts)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			slices.Reverse(c.conflicts)
-			if diff := cmp.Diff(c.want, listConflicts(nil, c.conflicts)); diff != "" {
+			if diff := cmp.Diff(c.want, listConflicts(nil, c.conflicts, maxNamedConflicts)); diff != "" {
 				t.Errorf("in the opposite order (-want +got):\n%s", diff)
 			}
 		})
@@ -103,7 +103,8 @@ func TestConflictListLengthIsBounded(t *testing.T) {
 		}
 		return list
 	}
-	three, four, twelve := listConflicts(nil, conflicts(3)), listConflicts(nil, conflicts(4)), listConflicts(nil, conflicts(12))
+	list := func(n int) string { return listConflicts(nil, conflicts(n), maxNamedConflicts) }
+	three, four, twelve := list(3), list(4), list(12)
 	if n := strings.Count(three, "is owned by"); n != 3 || strings.Contains(three, "more") {
 		t.Errorf("three fields: %s", three)
 	}
@@ -129,7 +130,7 @@ func TestMessageAdvisesAbsorbOnlyIfAllOwnersAreOneTimeManagers(t *testing.T) {
 		c.other.Field = desired.ImagePath(app).String()
 		child := resultWithConflicts(t, app, "Deployment", replicasConflict, c.other)
 		child.Live = fixture.Deployment()
-		if got := Blocked(app, desired.SourcesOf(app), []*outcome.Result{child}, false); strings.Count(got, "Absorb") != c.want {
+		if _, got := Blocked(app, desired.SourcesOf(app), []*outcome.Result{child}, "", false); strings.Count(got, "Absorb") != c.want {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

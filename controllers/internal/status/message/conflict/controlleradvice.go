@@ -13,9 +13,9 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
-// advice returns the remedies for some conflicting fields of a child: the edits of the spec, and then taking the fields.
-func advice(
-	app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, fields []ownership.FieldConflict, manifest *manifestName,
+// adviceOnFields returns the remedies for some conflicting fields of a child: the edits of the spec, and then the step takeField.
+func adviceOnFields(
+	app *v1alpha1.Application, sources *desired.Sources, result *outcome.Result, fields []ownership.FieldConflict, takeField string,
 ) string {
 	var parts, edits []string
 	var conflicts []ownership.Conflict
@@ -27,19 +27,16 @@ func advice(
 		if edit != "" && paths[edit] == nil {
 			edits = append(edits, edit)
 		}
-		paths[edit] = append(paths[edit], phrase.Path(field.Field))
+		paths[edit] = append(paths[edit], phrase.Field(app, field.Field))
 	}
 
 	if isStoppedByHotfix(result) {
 		parts = append(parts, "Scaling the Deployment up can start the stopped release again",
-			fmt.Sprintf("To start another release, put it into %s with replicas: 0, deploy that, wait until the Application is Ready, "+
-				"and then raise replicas", manifest.mention()))
-		if isSyncedFromGit(app) {
-			parts = append(parts, "In Git, that takes two commits")
-		}
+			"To start another release, deploy it with replicas: 0, wait for Ready, and then raise replicas",
+			when(isSyncedFromGit(app), "In Git, that takes two commits"))
 	}
 	if len(edits) > 0 && !isSyncedFromGit(app) { // gitWarning names the place for the other Applications
-		parts = append(parts, fmt.Sprintf("To change the spec, edit %s, and deploy that", manifest.mention()))
+		parts = append(parts, "To change the spec, edit "+usersFile+", and deploy that")
 	}
 	for _, edit := range edits {
 		parts = append(parts, fmt.Sprintf("For %s, you can %s", strings.Join(phrase.FirstOf(paths[edit], maxNamedConflicts), " and "), edit))
@@ -52,9 +49,9 @@ func advice(
 	}
 	take := "To apply the spec's value, " + takeField
 	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) && !c.IsFirm() }) {
-		take = "If its manager has stopped writing a field, " + takeField + " to apply the spec's value; if not, set spec.conflictPolicy to Yield"
+		take = "If a manager keeps writing a field, set spec.conflictPolicy to Yield. If it has stopped, and the spec's value should apply, " + takeField
 	} else if slices.ContainsFunc(conflicts, isWithAutoscaler) {
-		take = "If no HorizontalPodAutoscaler sets the count any more, " + takeField + " to apply the spec's value"
+		take = "If no HorizontalPodAutoscaler sets the count any more, and the spec's value should apply, " + takeField
 	}
 	return phrase.Sentences(append(parts, take)...)
 }

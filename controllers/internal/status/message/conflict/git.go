@@ -14,5 +14,5 @@ func gitWarning(app *v1alpha1.Application) string {
 	if !isSyncedFromGit(app) {
 		return ""
 	}
-	return "Change the spec only in Git, because a sync would undo an edit of the Application in the cluster"
+	return "Change the Application only in Git, because a sync undoes other edits"
 }

@@ -14,51 +14,33 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
-// step is the advice on a conflict that copying the live value does not end. The zero value is no advice.
-type step struct {
-	text string
-	// isInManifest is set if the sentence must end with "in" and the name of the user's file.
-	isInManifest bool
-}
-
-func describeSteps(steps []step, manifest *manifestName) string {
-	var described []string
-	for _, s := range steps {
-		sentence := s.text
-		if s.isInManifest {
-			sentence += " in " + manifest.mention()
-		}
-		described = append(described, sentence)
-	}
-	return phrase.Sentences(described...)
-}
-
 // keepRules names the annotation, because the operator would adopt the route again, and then delete it.
 const keepRules = "To keep rules that the Application cannot express, such as timeouts, first remove the HTTPRoute's ownerReferences " +
 	"together with any annotation " + v1alpha1.AnnotationAdopt + ", and only then replace spec.route with a manifest of the HTTPRoute. " +
 	"To keep only a path prefix, set spec.route.pathPrefix"
 
-// stepToKeep says how to keep a live value that the spec has in another field, or in none.
-func stepToKeep(app *v1alpha1.Application, sources *desired.Sources, child *outcome.Result, conflict ownership.Conflict) step {
+// stepToKeep says how to keep a live value that the spec has in another field, or in none. It is empty for any other value.
+func stepToKeep(app *v1alpha1.Application, sources *desired.Sources, child *outcome.Result, conflict ownership.Conflict) string {
+	const inFile = " in " + usersFile
 	setPort := wayToKeepPort(sources, child, conflict)
 	switch {
 	case setPort != "":
-		return step{text: "To keep the live port, " + setPort + ",", isInManifest: true}
+		return "To keep the live port, " + setPort + "," + inFile
 	case conflict.Against != "":
-		return step{}
+		return ""
 	case isOnRules(sources, child, conflict):
-		return step{text: keepRules, isInManifest: true}
+		return keepRules + inFile
 	case targetsOwnNumber(app, sources, child, conflict):
-		return step{text: "To keep the live targetPort, " + setTargetsByNumber, isInManifest: true}
+		return "To keep the live targetPort, " + setTargetsByNumber + inFile
 	case isTargetPort(conflict):
-		return step{text: "To keep the live targetPort, copy the value to spec.service", isInManifest: true}
+		return "To keep the live targetPort, copy the value to spec.service" + inFile
 	case child.Kind == desired.ServiceKind.Kind && conflict.Field == ".spec.selector":
-		return step{text: "To keep the live selector, copy it to spec.service.spec.selector", isInManifest: true}
+		return "To keep the live selector, copy it to spec.service.spec.selector" + inFile
 	case conflict.Field == ".spec.type" && isLoadBalancer(child):
-		return step{text: "A load balancer can become public without its annotations and loadBalancerSourceRanges. " +
-			"To keep the live type, copy those to spec.service, and set spec.expose to LoadBalancer,", isInManifest: true}
+		return "A load balancer can become public without its annotations and loadBalancerSourceRanges. " +
+			"To keep the live type, copy those to spec.service, and set spec.expose to LoadBalancer," + inFile
 	default:
-		return step{}
+		return ""
 	}
 }
 
@@ -74,17 +56,17 @@ func isOnRules(sources *desired.Sources, child *outcome.Result, conflict ownersh
 }
 
 // stepToUnblock says how to end a conflict that is not between two values of one field.
-func stepToUnblock(child *outcome.Result, conflict ownership.Conflict) step {
+func stepToUnblock(app *v1alpha1.Application, child *outcome.Result, conflict ownership.Conflict) string {
 	switch {
 	case conflict.IsRepeated():
-		return step{text: fmt.Sprintf("In the %s, %s", child.Kind, removeDuplicates)}
+		return fmt.Sprintf("In the %s, %s", child.Kind, removeDuplicates)
 	case needsRemovedField(child.Intent, conflict):
-		part := phrase.Path(partToRemove(child.Intent, conflict).String())
-		return step{text: fmt.Sprintf("To allow the removal, delete all of %s from the %s", part, child.Kind)}
+		part := phrase.Field(app, partToRemove(child.Intent, conflict).String())
+		return fmt.Sprintf("To allow the removal, delete all of %s from the %s", part, child.Kind)
 	case conflict.Against != "":
-		return step{text: fmt.Sprintf("Change one of the two fields that exclude each other, in the %s or", child.Kind), isInManifest: true}
+		return fmt.Sprintf("Change one of the two fields that exclude each other, in the %s or in %s", child.Kind, usersFile)
 	default:
-		return step{}
+		return ""
 	}
 }
 

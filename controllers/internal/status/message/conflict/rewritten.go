@@ -1,20 +1,16 @@
 package conflict
 
-import (
-	"fmt"
-
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-)
+import "mycompany.io/application-operator/apis/application/v1alpha1"
 
 // adviceOnRewrittenValues says how to end a hotfix whose value admission rewrites. For example, a policy stores shop:1 as
 // shop:1@sha256:aaa, so kubectl cannot give the Deployment the spec's value.
 //
 // The operator does not end that claim itself: a person who pins that digest on purpose leaves the same Deployment.
-func adviceOnRewrittenValues(app *v1alpha1.Application, h *hotfix, manifest *manifestName) string {
+func adviceOnRewrittenValues(app *v1alpha1.Application, h *hotfix) string {
 	if app.Status.MutationDigest == "" || !h.changesPods || h.isPolicyEnough {
 		return ""
 	}
-	return fmt.Sprintf("If the conflict remains afterwards, a webhook or policy may have rewritten your value. "+
-		"In that case, copy the exact value from the Deployment into %s, deploy that, wait until the conflict has ended, "+
-		"and then set the value that you want to run", manifest.mention())
+	return "If the conflict remains, a webhook or policy may have rewritten your value. " +
+		"In that case, copy the exact value from the Deployment into the manifest, deploy that, wait until the conflict has ended, " +
+		"and then set the value that you want to run"
 }

@@ -30,10 +30,7 @@ func sourceOf(sources *desired.Sources, c *outcome.Result, conflict ownership.Co
 	return sources.Of(c.Kind, conflict.Path)
 }
 
-const (
-	takeField        = "take the field (kubectl application take)"
-	removeDuplicates = "remove the duplicates from the live list, keeping the entry that matches the spec"
-)
+const removeDuplicates = "remove the duplicates from the live list, keeping the entry that matches the spec"
 
 // specEdits lists the edits of the spec that end the conflict on one field. It returns "" if no field of the spec can set that field.
 func specEdits(sources *desired.Sources, c *outcome.Result, valueAt liveValue, field ownership.FieldConflict) string {

@@ -34,11 +34,14 @@ func Sentences(parts ...string) string {
 }
 
 // List joins at most MaxListed parts, and counts the rest.
-func List(parts []string) string {
-	if len(parts) > MaxListed {
-		parts = append(slices.Clone(parts[:MaxListed]), fmt.Sprintf("and %d more", len(parts)-MaxListed))
+func List(parts []string) string { return strings.Join(bounded(parts, "and "), "; ") }
+
+// bounded returns at most MaxListed parts, and the count of the rest after a conjunction.
+func bounded(parts []string, conjunction string) []string {
+	if len(parts) <= MaxListed {
+		return parts
 	}
-	return strings.Join(parts, "; ")
+	return append(slices.Clone(parts[:MaxListed]), fmt.Sprintf("%s%d more", conjunction, len(parts)-MaxListed))
 }
 
 // FirstOf returns at most limit items of a list.

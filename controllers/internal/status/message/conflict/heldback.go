@@ -1,0 +1,69 @@
+package conflict
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
+)
+
+var podTemplatePath = fieldpath.MakePathOrDie("spec", "template")
+
+func isOnPods(c ownership.Conflict) bool { return managedfields.IsWithin(c.Path, podTemplatePath) }
+
+// heldBack has the settings that the end of a hotfix's conflict deploys too. Example: a bad release adds args, and kubectl
+// rollout undo removes them. Only the image conflicts, and would start with those args.
+type heldBack struct {
+	// missing names the parts of the spec's pods, such as a probe or a variable, that the Deployment lacks.
+	missing []string
+	// others describes the settings of a waiting release that are not missing, but have other values.
+	others []string
+	// mixesReleases is set if copying the hotfix into the spec would combine it with settings of another release.
+	mixesReleases bool
+}
+
+// heldBackIn finds the settings that a hotfix keeps from a child. isServiceOnOldPods is set if the Service waits for the Deployment.
+func heldBackIn(app *v1alpha1.Application, child *outcome.Result, isServiceOnOldPods bool) heldBack {
+	if !slices.ContainsFunc(child.Conflicts, isHotfix) {
+		return heldBack{}
+	}
+	fields, missing := together.HeldBack(child.Intent, child.Live, child.Conflicts)
+	held := heldBack{missing: phrase.Fields(app, missing)}
+	if !slices.ContainsFunc(child.Conflicts, func(c ownership.Conflict) bool { return isHotfix(c) && isOnPods(c) }) {
+		return held
+	}
+
+	if !fieldpath.NewSet(fields...).RecursiveDifference(fieldpath.NewSet(missing...)).Empty() {
+		held.others = append(held.others, "further pod settings")
+	}
+	if isServiceOnOldPods {
+		held.others = append(held.others, "new settings of the Service")
+	}
+	held.mixesReleases = len(fields) > 0 || isServiceOnOldPods
+	return held
+}
+
+// warning names the settings. Its advice has a condition, because the objects do not show whether a hotfix has removed a
+// part, or whether the part belongs to a release that is blocked or undone.
+func (h heldBack) warning() string {
+	all := slices.Concat(h.missing, h.others)
+	if len(all) == 0 {
+		return ""
+	}
+	return phrase.Sentences("Ending the conflict also deploys "+phrase.And(all),
+		when(len(h.missing) > 0, "If a field was removed on purpose, first deploy a manifest without it"))
+}
+
+// adviceOnBadRelease goes back with the whole release, because keeping only the conflicting values would mix two releases.
+func adviceOnBadRelease(isSynced bool) string {
+	if isSynced {
+		return "If the Application's release is bad, revert all of it in Git"
+	}
+	return "If the Application's release is bad, apply the whole previous manifest"
+}
