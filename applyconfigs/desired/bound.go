@@ -1,6 +1,8 @@
 package desired
 
 import (
+	"fmt"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -49,7 +51,7 @@ func validateSpec(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 		if limit, limited := limits[name]; limited && request.Cmp(limit) > 0 {
 			problems.Add(partial.Problem{
 				Path:    "spec.resources.requests." + string(name),
-				Message: "it is more than the limit: lower the request or raise the limit",
+				Message: fmt.Sprintf("%s is more than the limit of %s: lower the request or raise the limit", &request, &limit),
 			})
 		}
 	}

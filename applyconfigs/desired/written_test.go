@@ -44,8 +44,8 @@ func TestNumericQuantitiesAreCanonicalizedAndComparedByValue(t *testing.T) {
 	}
 	for resources, want := range map[string]string{
 		"{requests: {cpu: 1.5}, limits: {cpu: 1500m}}":        "",
-		"{requests: {cpu: 1.5}, limits: {cpu: 1}}":            "spec.resources.requests.cpu: it is more than the limit: lower the request or raise the limit",
-		"{requests: {memory: 1Gi}, limits: {memory: 1000Mi}}": "spec.resources.requests.memory: it is more than the limit",
+		"{requests: {cpu: 1.5}, limits: {cpu: 1}}":            "spec.resources.requests.cpu: 1500m is more than the limit of 1: lower the request or raise the limit",
+		"{requests: {memory: 1Gi}, limits: {memory: 1000Mi}}": "spec.resources.requests.memory: 1Gi is more than the limit of 1000Mi",
 		"{requests: {cpu: 1}, limits: {memory: 1}}":           "",
 	} {
 		problems := problemsOf(application(specOf(t, "{image: a, resources: "+resources+"}")))
