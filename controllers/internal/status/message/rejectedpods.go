@@ -11,16 +11,22 @@ import (
 
 // rejectedPods explains the condition with which a Deployment reports that its pods or its ReplicaSet were rejected.
 func rejectedPods(c *appsv1.DeploymentCondition) string {
-	explanation := usedQuota.ReplaceAllString(rejectedObject.ReplaceAllString(c.Message, ""), "$1")
+	explanation := explainQuota(rejectedObject.ReplaceAllString(c.Message, ""))
 	if explanation == "" {
 		explanation = c.Reason
 	}
 	return "cannot create its pods: " + printable.Line(explanation, phrase.MaxNote)
 }
 
+// explainQuota replaces the used amount in a quota's rejection, because it changes with every pod in the namespace.
+// It returns any other message unchanged.
+func explainQuota(rejection string) string {
+	return exceededQuota.ReplaceAllString(rejection, "$1 has too little left ($2, $3)")
+}
+
 var (
 	// rejectedObject matches the beginning of a rejection, with a pod name that changes at each attempt.
 	rejectedObject = regexp.MustCompile(`^(?:Failed to create new replica set "[^"]*": )?(?:\S+ "[^"]*" is (?:forbidden|invalid): )?`)
-	// usedQuota matches the usage of a quota, which changes with every pod in the namespace.
-	usedQuota = regexp.MustCompile(`, used: .*?(, limited: )`)
+	// exceededQuota matches the API server's message for a request that does not fit into a quota.
+	exceededQuota = regexp.MustCompile(`(exceeded quota: [^,]+), (requested: \S+), used: \S+, (limited: \S+)`)
 )

@@ -106,7 +106,7 @@ func quote(err error, named func(metav1.StatusCause) string) string {
 	causes := outcome.RejectedFields(err)
 	if len(causes) == 0 {
 		message, _ := outcome.Denial(err)
-		return bound(message)
+		return bound(explainQuota(message))
 	}
 	var parts []string
 	for _, cause := range phrase.FirstOf(causes, maxCauses) {

@@ -47,6 +47,13 @@ func TestRejectionMessageNamesChildAndQuotesAPIServer(t *testing.T) {
 	}
 }
 
+func TestQuotaMessageOmitsTheUsedAmount(t *testing.T) {
+	const want = "exceeded quota: q has too little left (requested: count/deployments.apps=1, limited: count/deployments.apps=4)"
+	if got := messageFor(fixture.OverQuota()); !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want the ending %q", got, want)
+	}
+}
+
 func TestLocallyDetectedInvalidChildIsReportedAsPredictedRejection(t *testing.T) {
 	result := resultWithConflicts(t, fixture.App(), "Deployment").Fail(fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid))
 	if got := rejectionMessage(nil, result); !strings.HasPrefix(got, "The API server would reject Deployment web: ") {
