@@ -20,6 +20,7 @@ var _ = Describe("When an Application serves no traffic, the status command", wi
 		givenSynced(ctx, `{image: `+cluster.BrokenImage+`}`)
 		pods := &corev1.PodList{}
 		Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
+		Expect(statusText(ctx)).NotTo(ContainSubstring("rollback"), "no revision has worked")
 		Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
 		pod := pods.Items[0].DeepCopy()
 		pod.Status.ContainerStatuses[0].State.Waiting = &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}

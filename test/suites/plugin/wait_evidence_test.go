@@ -88,6 +88,7 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		releaseWorkingRevision(ctx, "{image: a:1}")
 		givenSynced(ctx, failing+"}")
 		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring(cause)))
+		Expect(commandsIn(statusText(ctx))).To(ContainElement(HavePrefix("kubectl application rollback web")), "before the deadline")
 
 		r := plugin(ctx, "wait", "web", "--timeout=1s", "--rollback-on-failure")
 		awaitServing(ctx, "a:1")

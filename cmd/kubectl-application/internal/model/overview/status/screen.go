@@ -102,11 +102,16 @@ func (d *diagnosis) explainService() string {
 	return problemIn(d.reachable).message
 }
 
-// rollbackCommand returns the command for a rollout whose pods fail, once it has missed its deadline or has left no ready pod.
+// rollbackCommand returns the command for a rollout whose pods fail, if an earlier revision has worked.
 func (d *diagnosis) rollbackCommand(target shell.Target, s *snapshot.State, next *Next) string {
 	arePodsFailing := len(d.pods) > 0 && d.problems[ofPods].severity == health.Failing
+	if !arePodsFailing || !isRollingOut(s) {
+		return ""
+	}
+
+	// While a fix is rolling out, the failing pods are those of the release that it replaces.
 	isUrgent := d.rollout.name == health.Stuck || d.isDown
-	if !arePodsFailing || !isUrgent || !isRollingOut(s) {
+	if !isUrgent && !hasProblemInNewPods(s) {
 		return ""
 	}
 	command := target.Kubectl("application", "rollback", s.App.Name)
@@ -116,6 +121,11 @@ func (d *diagnosis) rollbackCommand(target shell.Target, s *snapshot.State, next
 		return ""
 	}
 	return command
+}
+
+func hasProblemInNewPods(s *snapshot.State) bool {
+	current := revision.Current(s.Deployment, s.ReplicaSets)
+	return current != nil && len(s.PodCauses(s.ActivePods(current), s.PodsReadAt)) > 0
 }
 
 // isRollingOut reports whether the Deployment's current template has yet to complete its rollout. Unlike health.RollingOut,

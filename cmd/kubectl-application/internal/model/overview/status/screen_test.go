@@ -3,6 +3,7 @@ package status
 import (
 	"os"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
@@ -127,6 +129,35 @@ func TestRollbackIsNotOfferedOnceTheReturnFromABadReleaseHasRolledOut(t *testing
 			good.Annotations = map[string]string{"deployment.kubernetes.io/revision": "3", "deployment.kubernetes.io/revision-history": "1"}
 			good.Spec.Template = s.Deployment.Spec.Template
 			s.ReplicaSets = []appsv1.ReplicaSet{bad, good}
+		})
+		if got := r.Rollback != ""; got != tc.isOffered {
+			t.Errorf("%s: the screen offers a rollback: %t, want %t", name, got, tc.isOffered)
+		}
+	}
+}
+
+func TestRollbackIsOfferedBeforeTheDeadlineOnlyIfTheNewPodsFail(t *testing.T) {
+	for name, tc := range map[string]struct {
+		failing   types.UID
+		isOffered bool
+	}{
+		"the new pods fail":                     {failing: "new", isOffered: true},
+		"a fix replaces the old pods that fail": {failing: "old"},
+	} {
+		r := reportAfter(statustest.Waiting("CrashLoopBackOff", true), func(s *snapshot.State) {
+			s.App.Status.History = []v1alpha1.Revision{{Number: 1}}
+			s.Deployment = fixture.Deployment(fixture.Counts(4, 1, 1))
+			s.ReplicaSets = make([]appsv1.ReplicaSet, 3)
+			for i, uid := range []types.UID{"good", "old", "new"} {
+				s.ReplicaSets[i].UID = uid
+				s.ReplicaSets[i].Annotations = map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(i + 1)}
+			}
+			s.ReplicaSets[0].Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: "web:good"}}
+			s.ReplicaSets[1].Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: "web:old"}}
+			s.ReplicaSets[2].Spec.Template = s.Deployment.Spec.Template
+			for i := range s.Pods {
+				s.Pods[i].OwnerReferences = []metav1.OwnerReference{{UID: tc.failing, Controller: new(true)}}
+			}
 		})
 		if got := r.Rollback != ""; got != tc.isOffered {
 			t.Errorf("%s: the screen offers a rollback: %t, want %t", name, got, tc.isOffered)
