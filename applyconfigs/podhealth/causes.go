@@ -68,7 +68,7 @@ func (c *container) explainExit(f *Finding, exit *corev1.ContainerStateTerminate
 		f.Summary = c.summary("runs out of memory (OOMKilled). Raise its memory limit")
 		return
 	}
-	advice := "Read its log with kubectl logs --previous"
+	advice := "Read its log"
 	// The status does not record that a probe or a hook stopped the container. It shows only the usual results of SIGTERM and SIGKILL.
 	const killed, terminated = 128 + 9, 128 + 15
 	if exit.ExitCode == 0 || exit.ExitCode == killed || exit.ExitCode == terminated {

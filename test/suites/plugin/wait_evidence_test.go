@@ -134,6 +134,25 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Entry("a liveness probe while the container runs again", "liveness", "Liveness probe failed: statuscode: 500", "Readiness"),
 	)
 
+	DescribeTable("has one whole command for the log in wait and status, for a container that", func(ctx SpecContext, recording, flag string) {
+		releaseWorkingRevision(ctx, "{image: a:1}")
+		givenSynced(ctx, failing+"progressDeadlineSeconds: 1}")
+		pod := givenFailingPod(ctx, "web", recording, func(status *corev1.PodStatus) {
+			status.Conditions = nil
+			status.ContainerStatuses[0].Ready = false
+		})
+		Eventually(ctx, statusText).Should(ContainSubstring("Next, correct the spec, or return to an earlier revision"))
+
+		want := "kubectl logs pod/" + pod.Name + " --container=app" + flag + " --namespace=" + namespace
+		logCommand := regexp.MustCompile(`kubectl logs.*`)
+		Expect(logCommand.FindAllString(statusText(ctx), -1)).To(ConsistOf(want), "status")
+		waited := plugin(ctx, "wait", "web", "--timeout=0")
+		Expect(logCommand.FindAllString(waited.stdout+waited.stderr, -1)).To(ConsistOf(want), "wait")
+	},
+		Entry("waits for its restart", "crash-loop", ""),
+		Entry("runs again", "crash-loop-briefly-ready", " --previous"),
+	)
+
 	It("includes the API server's warning only if it is about this release", func(ctx SpecContext) {
 		givenSynced(ctx, failing+"resources: {limits: {memory: 128m}}}")
 		Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonApplyWarning).ShouldNot(BeEmpty())

@@ -19,7 +19,7 @@ type Failure struct {
 }
 
 const (
-	readLog    = ". Read its log with kubectl logs --previous"
+	readLog    = ". Read its log"
 	liveness   = ". Its liveness probe may be stopping it: check the probe, and add a startup probe if the container starts slowly"
 	keeps      = "container app keeps exiting with exit code "
 	once       = "container app has exited once with exit code "

@@ -27,6 +27,15 @@ type ContainerRun struct {
 	IsPrevious     bool
 }
 
+// LogArguments returns the arguments with which kubectl prints the log of the run.
+func (r ContainerRun) LogArguments() []string {
+	args := []string{"logs", "pod/" + r.Pod, "--container=" + r.Container}
+	if r.IsPrevious {
+		args = append(args, "--previous")
+	}
+	return args
+}
+
 // Logs reads the logs of containers.
 type Logs struct{ pods corev1client.PodsGetter }
 

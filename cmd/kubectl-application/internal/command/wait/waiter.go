@@ -166,18 +166,21 @@ func (w *waiter) check(ctx context.Context, t *target, r reading, now time.Time,
 		v = v.TimedOut(w.timeout)
 	}
 	t.Failure(v, pods)
-	hasUnprintedLog := w.printEvidence(ctx, t, r.state, now)
+	unprintedLog := w.printEvidence(ctx, t, r.state, now)
 	t.Warn(v.Warning)
 	warnOfRemovedPorts(ctx, t, r.state)
 	w.warnOfLeftovers(t, r.state)
 	if t.Restoring == 0 {
 		w.total.Failed++
 		if w.rollbackOnFailure && w.rollBack(ctx, t, r.state, v, now) {
-			if hasUnprintedLog && w.isNew("logs") {
+			if unprintedLog != nil && w.isNew("logs") {
 				t.SuggestLogs()
 			}
 			return false
 		}
+	}
+	if unprintedLog != nil {
+		t.LogCommand(w.factory.Target(t.Namespace).Kubectl(unprintedLog.LogArguments()...))
 	}
 	t.Next(w.factory.Target(t.Namespace), v)
 	return true

@@ -46,3 +46,11 @@ func (p *Progress) LogUnreadable(pod, container string, err error) {
 func (p *Progress) SuggestLogs() {
 	p.ErrOut.Text("The rollback deletes the failed pods and their logs. To print the end of the log first, add --logs to this command.")
 }
+
+// LogCommand prints the command that reads the log of a failed container.
+func (p *Progress) LogCommand(command string) {
+	if p.isScreen {
+		p.ErrOut.Blank()
+	}
+	p.ErrOut.Command("To read the log of the failing container", command)
+}

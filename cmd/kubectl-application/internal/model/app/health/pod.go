@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // OfPod returns the current state of a pod.
@@ -54,4 +55,11 @@ func (c PodCause) HasRun() bool {
 		return false
 	}
 	return c.Exit != nil || c.Container.State.Running != nil
+}
+
+// Run returns the run of the container whose log explains the cause. It requires HasRun.
+func (c PodCause) Run() kube.ContainerRun {
+	// The kubelet counts a run as the current one until the next has started.
+	runsAgain := c.Exit != nil && c.Container.State.Running != nil
+	return kube.ContainerRun{Pod: c.Pod.Name, Container: c.Container.Name, IsPrevious: runsAgain}
 }

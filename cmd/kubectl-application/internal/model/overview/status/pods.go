@@ -37,14 +37,18 @@ type PodProblem struct {
 	node string
 }
 
-// podProblems groups the pods that do not run by reason and cause, the most specific first.
-func podProblems(s *snapshot.State) []PodProblem {
+func causesOfAllPods(s *snapshot.State) []health.PodCause {
 	pods := make([]*corev1.Pod, len(s.Pods))
 	for i := range s.Pods {
 		pods[i] = &s.Pods[i]
 	}
+	return s.PodCauses(pods, s.PodsReadAt)
+}
+
+// podProblems groups the pods that do not run by reason and cause, the most specific first.
+func podProblems(s *snapshot.State) []PodProblem {
 	var all []PodProblem
-	for _, c := range s.PodCauses(pods, s.PodsReadAt) {
+	for _, c := range causesOfAllPods(s) {
 		if c.Container != nil && c.Container.Ready {
 			continue // restartWarnings reports it
 		}
@@ -91,11 +95,7 @@ func logsOf(c health.PodCause) []string {
 	if c.Exit == nil || c.Reason == "PostStartHookError" || slices.Contains([]int32{0, killed, terminated}, c.Exit.ExitCode) {
 		return nil
 	}
-	args := []string{"logs", "pod/" + c.Pod.Name, "--container=" + c.Container.Name}
-	if c.Container.State.Running != nil {
-		args = append(args, "--previous")
-	}
-	return args
+	return c.Run().LogArguments()
 }
 
 // unready returns the name of the first active pod that is not ready, or "". Pending pods count, because a pod that

@@ -30,6 +30,8 @@ type Screen struct {
 	Cautions             []conflicts.Caution
 	// NotableWarnings are the warnings that say more than the Cautions do.
 	NotableWarnings []Warning
+	// Logs is the command that prints the log of a container that has exited, unless it is the next command anyway.
+	Logs string
 	// Rollback is the command that ends a failed release, unless it is the next command anyway.
 	Rollback string
 	// NotableEvents are the latest Events that are not about a state that the report would show itself.
@@ -44,6 +46,7 @@ func (d *diagnosis) screen(target shell.Target, s *snapshot.State, next *Next) S
 		NotableWarnings:  d.warnings,
 		OnRollout:        d.explainRollout(s),
 		OnService:        d.explainService(),
+		Logs:             logsCommand(target, s, next),
 		Rollback:         d.rollbackCommand(target, s, next),
 	}
 	screen.Explanations = d.explanations(s, screen.OnRollout, screen.OnService)
@@ -100,6 +103,21 @@ func (d *diagnosis) explainService() string {
 		return ""
 	}
 	return problemIn(d.reachable).message
+}
+
+// logsCommand returns the command for the log of the exit that has the most specific cause.
+func logsCommand(target shell.Target, s *snapshot.State, next *Next) string {
+	exits := slices.DeleteFunc(causesOfAllPods(s), func(c health.PodCause) bool { return c.Exit == nil || c.Summary == "" })
+	if len(exits) == 0 {
+		return ""
+	}
+	isNextAnyway := func(c health.PodCause) bool {
+		return next != nil && next.Command == target.Kubectl(c.Run().LogArguments()...)
+	}
+	if slices.ContainsFunc(exits, isNextAnyway) {
+		return ""
+	}
+	return target.Kubectl(exits[0].Run().LogArguments()...)
 }
 
 // rollbackCommand returns the command for a rollout whose pods fail, if an earlier revision has worked.

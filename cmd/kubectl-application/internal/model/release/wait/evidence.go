@@ -46,9 +46,7 @@ func (t *Tracker) FailedRun(app *v1alpha1.Application, now time.Time) *kube.Cont
 			cause.Finding = likelyContainer(pod, app.ContainerName(), now)
 		}
 		if cause.HasRun() {
-			// The kubelet counts a run as the current one until the next has started.
-			runsAgain := cause.Exit != nil && cause.Container.State.Running != nil
-			return &kube.ContainerRun{Pod: pod.Name, Container: cause.Container.Name, IsPrevious: runsAgain}
+			return new(cause.Run())
 		}
 	}
 	return nil
