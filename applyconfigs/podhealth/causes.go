@@ -47,7 +47,7 @@ func (c *container) explain(f *Finding, exit *corev1.ContainerStateTerminated, n
 		c.explainExit(f, exit)
 		f.Exit = exit
 	case waiting == "ContainerCreating", waiting == "PodInitializing":
-		set(starting, "is still being created (ContainerCreating). kubectl application status shows the Event with the cause")
+		set(starting, "is still being created (ContainerCreating). Check the pod's Events")
 	case exit != nil && hasStopped:
 		set(starting, "has stopped and waits for its restart. Check the node if that lasts")
 	case waiting != "":

@@ -21,10 +21,15 @@ import (
 // warnAbout creates a Warning Event for a pod, as its kubelet does.
 func warnAbout(ctx context.Context, pod *corev1.Pod, reason, message string, age time.Duration) {
 	GinkgoHelper()
+	recordPodEvent(ctx, pod, corev1.EventTypeWarning, reason, message, age)
+}
+
+func recordPodEvent(ctx context.Context, pod *corev1.Pod, eventType, reason, message string, age time.Duration) {
+	GinkgoHelper()
 	Expect(env.Client.Create(ctx, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: namespace, GenerateName: "kubelet-"},
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: pod.Name, UID: pod.UID, FieldPath: "spec.containers{app}"},
-		Type:           corev1.EventTypeWarning, Reason: reason, Message: message, LastTimestamp: metav1.NewTime(time.Now().Add(-age)),
+		Type:           eventType, Reason: reason, Message: message, LastTimestamp: metav1.NewTime(time.Now().Add(-age)),
 	})).To(Succeed())
 }
 
@@ -152,6 +157,29 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Entry("waits for its restart", "crash-loop", ""),
 		Entry("runs again", "crash-loop-briefly-ready", " --previous"),
 	)
+
+	It("says in wait and status that the image is still being pulled, while that is the pod's latest Event", func(ctx SpecContext) {
+		const pulling = "the image is still being pulled"
+		releaseWorkingRevision(ctx, "{image: a:1}")
+		givenSynced(ctx, failing+"}")
+		pod := givenFailingPod(ctx, "web", "missing-volume")
+		warnAbout(ctx, pod, "FailedMount", `secret "keys" not found`, 10*time.Second)
+		recordPodEvent(ctx, pod, corev1.EventTypeNormal, "Pulling", `Pulling image "large"`, 5*time.Second)
+		Expect(statusText(ctx)).To(And(ContainSubstring("is rolling out"), Not(ContainSubstring("rollback"))), "a pull is no failure yet")
+
+		By("passing the progress deadline")
+		givenSynced(ctx, failing+"progressDeadlineSeconds: 1}")
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring("deadline")))
+		namesPull := And(ContainSubstring(pulling), Not(ContainSubstring("FailedMount")), Not(ContainSubstring("shows the Event")))
+		Expect(plugin(ctx, "wait", "web", "--timeout=0").stderr).To(namesPull)
+		Expect(statusText(ctx)).To(namesPull)
+
+		By("failing after the pull")
+		warnAbout(ctx, pod, "FailedCreatePodSandBox", "no address is free", 0)
+		namesWarning := And(ContainSubstring("no address is free"), Not(ContainSubstring(pulling)))
+		Expect(plugin(ctx, "wait", "web", "--timeout=0").stderr).To(namesWarning)
+		Expect(statusText(ctx)).To(namesWarning)
+	})
 
 	It("includes the API server's warning only if it is about this release", func(ctx SpecContext) {
 		givenSynced(ctx, failing+"resources: {limits: {memory: 128m}}}")

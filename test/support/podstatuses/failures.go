@@ -28,7 +28,7 @@ const (
 	crashes    = keeps + "3 (CrashLoopBackOff)" + readLog
 	stopped    = keeps + "0 (CrashLoopBackOff)" + liveness
 	nodeLost   = " is not ready or has stopped reporting (NodeNotReady). Check it with kubectl describe node"
-	creating   = " is still being created (ContainerCreating). kubectl application status shows the Event with the cause"
+	creating   = " is still being created (ContainerCreating). Check the pod's Events"
 	probe      = " runs, but fails its readiness or startup probe. Check the probe and the container's log"
 	memory     = "container app runs out of memory (OOMKilled). Raise its memory limit"
 	startError = "container app cannot start (StartError). Check that its command exists in the image and is executable, and check its volume mounts"

@@ -119,6 +119,11 @@ func (p *Progress) PodEvent(pod, event string) {
 	p.ErrOut.Messagef("pod %s has the Event %s", printable.Text(pod), asText(event))
 }
 
+// PodPull prints that a pod is still pulling an image.
+func (p *Progress) PodPull(pod, pull string) {
+	p.ErrOut.Messagef("pod %s: %s", printable.Text(pod), asText(pull))
+}
+
 // Unknown prints why the Application cannot be judged.
 func (p *Progress) Unknown(err error) {
 	when := ""

@@ -26,9 +26,11 @@ const (
 )
 
 // ReadPodEvents reads the kubelet's Warning Event for one of the given pods with each cause. Only that Event names a missing
-// volume, or says why a probe fails. Without the permission to list Events, it finds none.
+// volume, or says why a probe fails. A pod that is still pulling an image has got past its warnings, and a pull is no failure,
+// so it goes into PodPulls instead. Without the permission to list Events, it finds none.
 func (s *State) ReadPodEvents(ctx context.Context, c *kube.Client, pods []*corev1.Pod) {
 	s.PodEvents = map[string]string{}
+	s.PodPulls = map[string]string{}
 	explained := sets.New[string]()
 	lists := 0
 	for _, pod := range pods {
@@ -40,7 +42,9 @@ func (s *State) ReadPodEvents(ctx context.Context, c *kube.Client, pods []*corev
 		if err := c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}); err != nil {
 			return
 		}
-		if event := explainingEvent(cause, events.Items); event != nil {
+		if pull := currentPull(pod, events.Items); pull != nil {
+			s.PodPulls[pod.Name] = "the image is still being pulled (" + printable.Bound(pull.Message, maxEventMessage) + ")"
+		} else if event := explainingEvent(cause, events.Items); event != nil {
 			s.PodEvents[pod.Name] = event.Reason + ": " + printable.Bound(strings.TrimSpace(event.Message), maxEventMessage)
 			explained.Insert(cause.Summary)
 		}
@@ -75,6 +79,24 @@ func isBeingCreated(pod *corev1.Pod) bool {
 func mayHaveEvent(c health.PodCause) bool {
 	isUnexplained := c.Summary == "" && c.Reason == string(corev1.PodRunning)
 	return isUnexplained || c.HasRun() || isBeingCreated(c.Pod)
+}
+
+// currentPull returns the latest Event of a pod that is being created if it announces the pull of an image, and otherwise nil.
+func currentPull(pod *corev1.Pod, events []corev1.Event) *corev1.Event {
+	// The scheduler's Events precede any pull, but their times come from another clock.
+	onNode := slices.DeleteFunc(slices.Clone(events), func(e corev1.Event) bool { return e.Reason == "Scheduled" || e.Reason == "FailedScheduling" })
+	if len(onNode) == 0 || !isBeingCreated(pod) {
+		return nil
+	}
+
+	// The kubelet's times have whole seconds. Within a second, the names decide, which end in a finer time.
+	latest := slices.MaxFunc(onNode, func(a, b corev1.Event) int {
+		return cmp.Or(LastSeen(&a).Compare(LastSeen(&b)), cmp.Compare(a.Name, b.Name))
+	})
+	if latest.Reason != "Pulling" {
+		return nil
+	}
+	return &latest
 }
 
 // explainingEvent returns the newest of a pod's Events that explains the cause, or nil.

@@ -59,7 +59,7 @@ func podProblems(s *snapshot.State) []PodProblem {
 			all = append(all, PodProblem{
 				Reason: reason, Pod: c.Pod.Name, Cause: c.Summary, logs: logsOf(c), node: c.Pod.Spec.NodeName,
 			})
-			all[at].Message, all[at].Advice = podMessage(c, "")
+			all[at].Message, all[at].Advice = podMessage(c, s.PodPulls[c.Pod.Name])
 			if c.Container != nil && cmp.Or(c.Container.State.Terminated, c.Container.LastTerminationState.Terminated) != nil {
 				all[at].Container = c.Container.Name
 			}
@@ -81,6 +81,8 @@ func podMessage(c health.PodCause, event string) (message, advice string) {
 		return c.Summary + ". " + event, ""
 	case detail == "", c.Exit != nil: // the kubelet's message is only about the back-off
 		return c.Summary, ""
+	case c.Message == "" && c.RestatesReason(): // the advice would be to look for this Event
+		return event, ""
 	case c.Summary == "", c.RestatesReason():
 		return detail, c.Advice()
 	default:
