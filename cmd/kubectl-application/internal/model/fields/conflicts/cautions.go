@@ -34,12 +34,14 @@ type Caution struct {
 }
 
 // Cautions returns the warnings of the operator's message that the conflicting values do not show. They are derived from the
-// objects, so they also hold while the operator is down. For shown, see Additions.
+// objects, so they also hold while the operator is down. Failing values are marked only if the state has its pods; see AffectPods.
+// For shown, see Additions.
 func Cautions(target shell.Target, s *snapshot.State, found []Conflict, shown ...fieldpath.Path) (cautions []Caution) {
 	ofChildren := slices.DeleteFunc(slices.Clone(found), func(c Conflict) bool { return !c.Object.IsChild() })
 	if len(ofChildren) == 0 {
 		return nil
 	}
+	cautions = failingValueCautions(s, ofChildren)
 	if tool := deploytools.GitOps(s.App); tool != nil {
 		text := "Change the Application only in Git, because a sync by " + tool.Name + " would undo an edit in the cluster."
 		cautions = append(cautions, Caution{Text: text})

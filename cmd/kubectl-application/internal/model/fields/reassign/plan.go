@@ -54,11 +54,21 @@ func (r Request) Plan(ctx context.Context, c *kube.Client, s *snapshot.State) (*
 	case !s.App.DeletionTimestamp.IsZero():
 		return nil, refuse("Application %s is being deleted, so the operator no longer applies its spec", s.App.Name)
 	}
+	if r.ChangesValues {
+		readPodsForCautions(ctx, c, s)
+	}
 	changes, err := r.Changes(ctx, c, s)
 	if err != nil {
 		return nil, err
 	}
 	return &Plan{State: s, Changes: changes}, nil
+}
+
+// readPodsForCautions reads the pods if conflicts.Cautions needs them to mark a failing value.
+func readPodsForCautions(ctx context.Context, c *kube.Client, s *snapshot.State) {
+	if found, err := conflicts.Of(s); err == nil && conflicts.AffectPods(found) {
+		_ = s.ReadPods(ctx, c) // the permission to list them is optional
+	}
 }
 
 // ExplainEmpty returns the sentence for a plan that has nothing to send.
