@@ -4,11 +4,13 @@ package manifestview
 import (
 	"fmt"
 	"io"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 )
@@ -44,11 +46,24 @@ func (p *Printer) Configurations(app *v1alpha1.Application, configs []*unstructu
 		if app.UID == "" && n == 0 {
 			comment = fmt.Sprintf(withoutOwner, printable.Text(app.Name))
 		}
+		if n == 0 {
+			comment += instructionComments(app)
+		}
 		if err := p.print(config, comment); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// instructionComments names an Application's instructions to Argo CD and Flux. No child shows them, so a comparison of two
+// outputs would miss their loss.
+func instructionComments(app *v1alpha1.Application) string {
+	var comments strings.Builder
+	for _, setting := range deploytools.Carried(app) {
+		comments.WriteString("# The Application has the " + printable.Text(setting.String()) + ".\n")
+	}
+	return comments.String()
 }
 
 // Manifest prints one object after a note, which may be empty.

@@ -8,24 +8,30 @@ import (
 	"reflect"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
 // lineLength is the column at which the YAML comments wrap.
 const lineLength = 110
 
+// instructionsComment says which of two copies to edit. The spec keeps its copy, so that an import changes nothing in the Deployment.
+const instructionsComment = "# Argo CD and Flux read their instructions in metadata. The copies in spec have no effect on them.\n"
+
 // YAML returns the Application as a document for review. The fields of the spec are in the order of the API type. Each
 // note is a comment above its field, or at the top if the spec lacks that field.
 func (r *Result) YAML() ([]byte, error) {
-	metadata := map[string]any{"name": r.App.Name}
-	if r.App.Namespace != "" {
-		metadata["namespace"] = r.App.Namespace
-	}
-	head, err := encode.YAML(map[string]any{"apiVersion": r.App.APIVersion, "kind": r.App.Kind, "metadata": metadata})
+	identity := &unstructured.Unstructured{}
+	identity.SetGroupVersionKind(r.App.GroupVersionKind())
+	identity.SetName(r.App.Name)
+	identity.SetNamespace(r.App.Namespace)
+	deploytools.Carry(r.App, identity)
+	head, err := encode.YAML(identity.Object)
 	if err != nil {
 		return nil, err
 	}
@@ -40,6 +46,9 @@ func (r *Result) YAML() ([]byte, error) {
 	DropNulls(spec)
 	var b bytes.Buffer
 	b.WriteString(r.comments("", func(field string) bool { return spec[field] == nil }))
+	if len(deploytools.Carried(r.App)) > 0 {
+		b.WriteString(instructionsComment)
+	}
 	b.Write(head)
 	b.WriteString("spec:\n")
 	for _, name := range specFields() {

@@ -55,6 +55,7 @@ func (s *Source) convert(ctx context.Context, create serverdefaults.Create, sche
 	s.included = append([]*unstructured.Unstructured{s.deployment, s.service}, s.optionalChildren...)
 	s.included = slices.DeleteFunc(s.included, func(object *unstructured.Unstructured) bool { return object == nil })
 	result.App.Namespace = s.deployment.GetNamespace()
+	deploytools.Carry(s.deployment, result.App)
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	onPolicy := policyNote
 	if form == spec.LongForm {

@@ -45,7 +45,7 @@ func (t *Tool) MethodFor(manifest, live metav1.Object, wasClientSide bool, serve
 	case t == Flux:
 		m.migrates = !hasSetting(fluxApplyPolicyKey, "merge", manifest, live)
 	case t == ArgoCD:
-		options := manifest.GetAnnotations()["argocd.argoproj.io/sync-options"]
+		options := manifest.GetAnnotations()[argoCDSyncOptionsKey]
 		if strings.Contains(options, "ServerSideApply=false") {
 			m.ClientSide = true
 		} else if strings.Contains(options, "ServerSideApply=true") {

@@ -74,14 +74,14 @@ var (
 	// ArgoCD can track by a label of any name, so only its field manager may reveal it.
 	ArgoCD = &Tool{
 		Name: "Argo CD", Manager: "argocd-controller",
-		Forces: true, hook: "argocd.argoproj.io/hook",
+		Forces: true, hook: argoCDHookKey,
 		marks: []string{argoCDTrackingID, "argocd.argoproj.io/instance"}, managerIsMark: true,
 		adds: []string{argoCDTrackingID, v1alpha1.LabelInstance},
 		// Prune concerns a sync, and Delete the deletion of Argo CD's own application. Without IgnoreExtraneous, an object
 		// that is not pruned keeps that application OutOfSync.
 		keep: []keepAnnotation{
-			{key: "argocd.argoproj.io/sync-options", value: "Prune=false,Delete=false", isList: true},
-			{key: "argocd.argoproj.io/compare-options", value: "IgnoreExtraneous", isList: true},
+			{key: argoCDSyncOptionsKey, value: "Prune=false,Delete=false", isList: true},
+			{key: argoCDCompareOptionsKey, value: "IgnoreExtraneous", isList: true},
 		},
 		leaving:         leavingArgoCD,
 		migratesUpdates: []string{"argocd-controller", ClientSideManager}, MigratesLate: true, migratesEarly: ClientSideManager,
@@ -92,7 +92,7 @@ var (
 		Forces: true,
 		marks:  []string{record.FluxKustomizationLabel}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
-		keep:            []keepAnnotation{{key: "kustomize.toolkit.fluxcd.io/prune", value: "disabled"}},
+		keep:            []keepAnnotation{{key: fluxPruneKey, value: "disabled"}},
 		leaving:         leavingFlux,
 		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
 		MigratesLate: true, // its first apply is a dry run

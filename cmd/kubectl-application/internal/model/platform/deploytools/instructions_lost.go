@@ -1,0 +1,58 @@
+package deploytools
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// LostInstructions returns a warning for each instruction to Argo CD or Flux that changes its effect when an Application replaces
+// the objects.
+func LostInstructions(app metav1.Object, objects []*unstructured.Unstructured) []string {
+	var warnings []string
+	var lost []Setting
+	holders := map[Setting][]string{}
+	for _, object := range objects {
+		name := object.GetKind() + " " + object.GetName()
+		if own, next := waveOf(object), waveOf(app); own != next {
+			warnings = append(warnings, fmt.Sprintf("%s is in Argo CD's sync wave %d, but will follow the Application in wave %d. "+
+				"Check that the objects in the waves between still work in that order.", name, own, next))
+		}
+		if isLiteral(app) && !isLiteral(object) && hasVariable(object) {
+			warnings = append(warnings, fmt.Sprintf("Flux will no longer substitute the variables of %s, because the Application gets %s from the Deployment. "+
+				"Remove that line from the Application's metadata, and write each ${ that must stay as $${.", name, fluxSubstituteKey))
+		}
+
+		// The keep annotations that an adoption has added are not the user's instructions.
+		for _, s := range settingsOf(Unmark(object).Object) {
+			if s.Key == argoCDWaveKey || hasSetting(s.Key, s.Value, app) {
+				continue
+			}
+			if holders[s] == nil {
+				lost = append(lost, s)
+			}
+			holders[s] = append(holders[s], name)
+		}
+	}
+	for _, s := range lost {
+		warnings = append(warnings, fmt.Sprintf("%s reads the %s of %s, but the Application does not get it. To decide whether to add it, see %s.",
+			s.instruction.tool.Name, s, strings.Join(holders[s], " and "), InstructionsPage))
+	}
+	return warnings
+}
+
+// waveOf returns an object's sync wave. Argo CD treats a missing or malformed one as 0.
+func waveOf(object metav1.Object) int {
+	wave, _ := strconv.Atoi(object.GetAnnotations()[argoCDWaveKey])
+	return wave
+}
+
+// isLiteral reports whether Flux leaves the variables of an object alone.
+func isLiteral(object metav1.Object) bool { return hasSetting(fluxSubstituteKey, "disabled", object) }
+
+func hasVariable(object *unstructured.Unstructured) bool {
+	return strings.Contains(fmt.Sprint(object.Object), "${")
+}

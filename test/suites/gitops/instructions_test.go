@@ -1,0 +1,209 @@
+package gitops
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/argoproj/gitops-engine/pkg/sync/resource"
+	"github.com/fluxcd/pkg/envsubst"
+	"github.com/fluxcd/pkg/ssa/utils"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+const (
+	syncWave   = "argocd.argoproj.io/sync-wave"
+	substitute = "kustomize.toolkit.fluxcd.io/substitute"
+
+	// shop is a service of two pods, with placeholders for the Deployment's further metadata and the container's further fields.
+	shop = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, METADATA}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: shop:1
+        CONTAINER
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+`
+
+	// migration is a Job that stays unfinished, because it is suspended.
+	migration = `
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, annotations: {` + syncWave + `: "1"}}
+spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: "shop:2"}]}}}
+`
+)
+
+func shopWith(metadata, container string) string {
+	return strings.NewReplacer("METADATA", metadata, "CONTAINER", container).Replace(shop)
+}
+
+// syncUntilJob applies the waves of a commit in order, and stops after the first wave that has a Job, for which Argo CD would wait.
+// The library's package syncwaves needs an older kubectl, so its package resource reads the annotation.
+func (j *journey) syncUntilJob(manifests string) {
+	j.t.Helper()
+	waves := map[int][]*unstructured.Unstructured{}
+	for _, object := range j.objectsOf(manifests) {
+		wave, _ := strconv.Atoi(strings.Join(resource.GetAnnotationCSVs(object, syncWave), ",")) // the default is 0
+		waves[wave] = append(waves[wave], object)
+	}
+	for _, wave := range slices.Sorted(maps.Keys(waves)) {
+		text, err := utils.ObjectsToYAML(waves[wave])
+		j.Expect(err).NotTo(HaveOccurred())
+		j.apply(text, "--field-manager="+argoManager)
+		if slices.ContainsFunc(waves[wave], func(object *unstructured.Unstructured) bool { return object.GetKind() == "Job" }) {
+			return
+		}
+	}
+}
+
+// withPostBuild is Flux with a Kustomization that substitutes variables.
+func withPostBuild(variables map[string]string) tool {
+	by := withFlux
+	by.deploy = func(j *journey, manifests string) {
+		j.t.Helper()
+		var built []string
+		for _, object := range j.objectsOf(manifests) {
+			text := utils.ObjectToYAML(object)
+			if object.GetLabels()[substitute] != "disabled" && object.GetAnnotations()[substitute] != "disabled" {
+				var err error
+				text, err = envsubst.Eval(text, func(name string) (string, bool) { return variables[name], true })
+				j.Expect(err).NotTo(HaveOccurred())
+			}
+			built = append(built, text)
+		}
+		j.sync(strings.Join(built, "\n---\n"))
+	}
+	return by
+}
+
+// deployShop runs the manifests, and puts them into the checkout.
+func deployShop(j *journey, by tool, manifests string) *environment {
+	e := &environment{terminal: j.newTerminal("--namespace shop", "--namespace "+j.namespace), tool: by}
+	deployment, service, _ := strings.Cut(manifests, "---")
+	e.write("deployment.yaml", deployment)
+	e.write("service.yaml", service)
+	e.deploy(manifests)
+	e.recordPods(2)
+	return e
+}
+
+// importLive runs the first step of the page on adoptions, and returns its messages.
+func (e *environment) importLive() string {
+	e.t.Helper()
+	return e.run(strings.Replace(e.block(adoptPage, "## Adopt a Deployment", "--adopt"), "--adopt", "--adopt "+e.tool.importFlag, 1))
+}
+
+func releaseAfterMigration(j *journey) {
+	e := deployShop(j, withArgoCD, shopWith("annotations: {"+syncWave+`: "2"}`, ""))
+	e.importLive()
+	e.release(e.read("app.yaml"))
+	e.expectSamePods(2)
+	e.Expect(e.deployment().Annotations).To(HaveKeyWithValue(syncWave, "2"))
+
+	j.t.Log("releasing an image together with its migration")
+	e.replace("app.yaml", "image: shop:1", "image: shop:2")
+	e.syncUntilJob(e.read("app.yaml") + migration)
+	e.journey.run("wait", "web", "--stable-for=0")
+	e.Expect(e.pods(2)).To(HaveEach(HaveField("Spec.Containers", ConsistOf(HaveField("Image", "shop:1")))))
+	e.kubectl("delete", "job/migrate")
+	e.release(e.read("app.yaml"))
+	e.Expect(e.pods(2)).To(HaveEach(HaveField("Spec.Containers", ConsistOf(HaveField("Image", "shop:2")))))
+
+	j.t.Log("changing the wave of the Application")
+	e.replace("app.yaml", syncWave+`: "2"`, syncWave+`: "5"`)
+	e.release(e.read("app.yaml"))
+	inWave := func(wave string) types.GomegaMatcher {
+		return HaveField("GetAnnotations()", HaveKeyWithValue(syncWave, wave))
+	}
+	imported, _ := e.journey.run("import", "web", "--adopt", "--yes")
+	e.Expect(e.objectsOf(imported)).To(HaveExactElements(inWave("5")))
+	for before, after := range map[string]string{"2": "5", "-1": "-1"} {
+		e.kubectl("annotate", "--overwrite", "service/web", syncWave+"="+before)
+		exported, _ := e.journey.run("export", "web")
+		e.Expect(e.objectsOf(exported)).To(HaveExactElements(inWave("5"), inWave(after)))
+	}
+}
+
+func keepShellVariable(j *journey, section string) {
+	const command = `command: [sh, -c, "serve ${PORT:-8080}"]`
+	e := deployShop(j, withPostBuild(map[string]string{"PORT": "1"}), shopWith(section+": {"+substitute+": disabled}", command))
+	e.importLive()
+	e.release(e.read("app.yaml"))
+	e.expectSamePods(2)
+
+	e.replace("app.yaml", "image: shop:1", "image: shop:2")
+	e.release(e.read("app.yaml"))
+	e.Expect(e.pods(2)).To(HaveEach(HaveField("Spec.Containers", ConsistOf(And(
+		HaveField("Image", "shop:2"), HaveField("Command", ContainElement("serve ${PORT:-8080}")))))))
+}
+
+// moveWithVariables follows the section on Flux's variables.
+func moveWithVariables(j *journey) {
+	const section = "## Flux's variables"
+	variables := map[string]string{"TAG": "1", "N": "2", "PASSWORD": "hunter2"}
+	manifests := shopWith("", `env: [{name: PASSWORD, value: "${PASSWORD}"}, {name: LISTEN, value: "$${PORT}"}]`)
+	manifests = strings.NewReplacer("shop:1", "shop:${TAG}", "replicas: 2", "replicas: ${N}").Replace(manifests)
+	e := deployShop(j, withPostBuild(variables), manifests)
+	_, messages := e.journey.run("import", "web")
+	e.Expect(messages).To(And(ContainSubstring("postBuild"), ContainSubstring("adopt.md#fluxs-variables")))
+
+	convert := e.block(adoptPage, section, "import -f")
+	e.refuses(convert, "replicas")
+	e.replace("deployment.yaml", "${N}", "1")
+	e.Expect(e.run(convert)).NotTo(ContainSubstring("postBuild"))
+	e.replace("app.yaml", "replicas: 1", "replicas: ${N}")
+	e.Expect(e.read("app.yaml")).NotTo(ContainSubstring("hunter2"))
+
+	adopt := e.block(adoptPage, section, "--adopt")
+	e.run(adopt)
+	e.release(e.read("app.yaml"))
+	e.run(adopt)
+	e.expectSamePods(2)
+
+	maps.Copy(variables, map[string]string{"TAG": "2", "N": "3", "PASSWORD": "rotated"})
+	e.release(e.read("app.yaml"))
+	e.Expect(e.pods(3)).To(HaveEach(HaveField("Spec.Containers", ConsistOf(And(
+		HaveField("Image", "shop:2"),
+		HaveField("Env", Equal([]corev1.EnvVar{{Name: "PASSWORD", Value: "rotated"}, {Name: "LISTEN", Value: "${PORT}"}})))))))
+}
+
+// compareOverlayWithWave needs no cluster. The comparison of the page on kustomize must show a wave that Argo CD would not read.
+func compareOverlayWithWave(j *journey) {
+	t := j.newTerminal()
+	t.run("mkdir base prod")
+	t.write("base/all.yaml", shopWith("", ""))
+	t.write("base/kustomization.yaml", "resources: [all.yaml]\n")
+	patch := func(kind, content string) {
+		t.write("prod/kustomization.yaml", "resources: [../base]\npatches:\n- target: {kind: "+kind+"}\n  patch: '{kind: "+kind+", "+content+"}'\n")
+	}
+	const (
+		wave   = "metadata: {name: web, annotations: {" + syncWave + `: "2"}}`
+		inSpec = "spec: {deployment: {metadata: {annotations: {" + syncWave + `: "2"}}}}`
+	)
+	patch("Deployment", wave)
+	t.run("cp -R . ../old && kubectl application import -f ../old/base/all.yaml > base/all.yaml")
+
+	compare := t.block(kustomizePage, "## Steps", "before.yaml")
+	patch("Application", "metadata: {name: web}, "+inSpec)
+	t.refuses(compare, `< # The Application has the annotation "`+syncWave)
+	patch("Application", wave+", "+inSpec)
+	t.run(compare)
+}
