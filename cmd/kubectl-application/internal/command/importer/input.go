@@ -3,11 +3,13 @@ package importer
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
@@ -41,6 +43,8 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 			}
 			if !manifests.Add(object.Unstructured) {
 				skipped = append(skipped, object)
+			} else if err := checkMetadata(object); err != nil {
+				return nil, err
 			}
 		}
 	}
@@ -84,6 +88,19 @@ func (o *options) checkObject(object manifest.Object) error {
 	case kind != deployment && kind.Kind == deployment.Kind && slices.Contains([]string{"apps", "extensions"}, kind.Group):
 		return fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector",
 			object.Origin, object)
+	}
+	return nil
+}
+
+// checkMetadata rejects a label or annotation that is not a string, because the object's getters then return none of them.
+func checkMetadata(object manifest.Object) error {
+	for _, field := range []string{"labels", "annotations"} {
+		entries, _, _ := unstructured.NestedMap(object.Object, "metadata", field) // an empty template renders as null
+		for _, key := range slices.Sorted(maps.Keys(entries)) {
+			if _, isString := entries[key].(string); !isString && entries[key] != nil {
+				return fmt.Errorf("%s: %s: the value of %s in metadata.%s is not a string: put it in quotes", object.Origin, object, printable.Text(key), field)
+			}
+		}
 	}
 	return nil
 }

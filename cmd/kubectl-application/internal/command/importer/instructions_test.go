@@ -91,3 +91,11 @@ func TestInstructionsToArgoCDAndFluxAreCarriedOverOrNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnquotedWaveIsRejectedInsteadOfDroppingAllAnnotations(t *testing.T) {
+	const input = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {team: , argocd.argoproj.io/sync-wave: %s}},
+  spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}`
+	_, _, err := run(t, fmt.Sprintf(input, "2"), "--filename=-")
+	expectError(t, err, `the value of argocd.argoproj.io/sync-wave in metadata.annotations is not a string: put it in quotes`)
+	mustRun(t, fmt.Sprintf(input, "'2'"), "--filename=-")
+}
