@@ -101,7 +101,7 @@ func keepHashedConfigMap(j *journey) {
 	j.t.Log("releasing new settings during a conflict")
 	m.kubectl("scale", "deployment/web", "--replicas=3")
 	m.setValue("settings", "{region: south}")
-	m.refuses(m.release, ".spec.replicas")
+	m.refuses(m.release, "owns replicas")
 	m.Expect(regionOfPods()).To(Equal("north"))
 	m.setValue("replicaCount", "3")
 	m.run(m.release)
