@@ -37,6 +37,10 @@ func Unmark(live *unstructured.Unstructured) Unmarked {
 		if ofSpec.Has(fieldpath.MakePathOrDie("metadata", "labels", key)) {
 			continue
 		}
+		// Without a Helm release, the label comes from a rendered chart's own manifests, and other objects may select by it.
+		if key == v1alpha1.LabelManagedBy && !isReleased(live) {
+			continue
+		}
 		isArgoCDLabel := key == v1alpha1.LabelInstance && isTrackedByLabel
 		if isArgoCDLabel || isTrackingMark(key, live.GetLabels()[key]) {
 			u.omit("labels", key)

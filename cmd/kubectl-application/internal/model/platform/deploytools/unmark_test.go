@@ -25,6 +25,19 @@ func TestUnmarkOmitsOnlyTrackingMarks(t *testing.T) {
 			want:    "labels: {helm.sh/chart: shop-1}, annotations: {team: a}",
 			omitted: []string{v1alpha1.LabelManagedBy, "meta.helm.sh/release-name"},
 		},
+		"a HelmRelease of Flux": {
+			live:    "labels: {app.kubernetes.io/managed-by: Helm, helm.toolkit.fluxcd.io/name: shop}",
+			omitted: []string{v1alpha1.LabelManagedBy, "helm.toolkit.fluxcd.io/name"},
+		},
+		"a chart that kubectl has applied without a release": {
+			live: "labels: {app.kubernetes.io/managed-by: Helm}",
+			want: "labels: {app.kubernetes.io/managed-by: Helm}",
+		},
+		"a chart that Argo CD has rendered": {
+			live:    "labels: {app.kubernetes.io/managed-by: Helm}, annotations: {" + argoCDTrackingID + ": 'shop:/Service:shop/web'}",
+			want:    "labels: {app.kubernetes.io/managed-by: Helm}",
+			omitted: []string{argoCDTrackingID},
+		},
 		"Flux": {
 			live: "labels: {kustomize.toolkit.fluxcd.io/name: shop, kustomize.toolkit.fluxcd.io/namespace: flux-system}, " +
 				"annotations: {kustomize.toolkit.fluxcd.io/force: enabled}",
