@@ -182,6 +182,10 @@ func moveChart(j *journey, values string) {
 	m.run(goBack)
 	m.Expect(m.uids("appl")).To(BeEmpty())
 	m.expectSamePods()
+
+	j.t.Log("rolling back to the previous revision, and releasing")
+	m.run("helm rollback shop --namespace shop")
+	m.expectSamePods()
 	m.run(plainUpgrade + " --set image.tag=3")
 	m.Expect(m.deployment().Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "shop:3")))
 }
