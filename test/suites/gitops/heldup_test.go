@@ -81,6 +81,23 @@ func rollBackAfterScaling(j *journey, object string) {
 	m.releaseTag("2")
 }
 
+// rollBackAddedAutoscaler follows the page on rollbacks after a bad release has added an autoscaler, which has then scaled.
+func rollBackAddedAutoscaler(j *journey) {
+	m := newChartMove(j, "staging.yaml")
+	m.move()
+	m.setValue("autoscaling", "{enabled: true}")
+	m.releaseTag("bad")
+	m.kubectl("patch", "deployment/web", "--subresource=scale", "--field-manager=kube-controller-manager", "--patch=spec: {replicas: 3}")
+
+	m.run("helm rollback shop --namespace shop")
+	m.refuses("kubectl application wait web --namespace shop", ".spec.replicas")
+	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:bad"}, 3)))
+
+	take := m.block("deploy/docs/rollback.md", "## With Argo CD, Flux or Helm", "application take")
+	m.run(strings.ReplaceAll(take, " web", " web --namespace shop"))
+	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:1"}, 2)))
+}
+
 // keepHashedConfigMap follows the manual for a chart whose ConfigMap has a hash in its name.
 func keepHashedConfigMap(j *journey) {
 	m := newChartMove(j, "staging.yaml")
@@ -121,4 +138,22 @@ func keepHashedConfigMap(j *journey) {
 	m.run(m.release)
 	m.run("helm rollback shop --namespace shop && kubectl application wait web --namespace shop")
 	m.Expect(regionOfPods()).To(Equal("west"))
+
+	j.t.Log("cleaning up, and retiring the service")
+	m.replace("chart/templates/configmap.yaml", metadata, "metadata:\n")
+	m.run(m.release)
+	m.deleteKeptConfigMaps()
+	m.Expect(regionOfPods()).To(Equal("east"))
+	m.run("helm uninstall shop --namespace shop")
+	m.Expect(m.kubectl("get", "configmaps", "--output=name")).NotTo(ContainSubstring("settings"))
+}
+
+// deleteKeptConfigMaps deletes each ConfigMap of the journey that the manual's search for leftover objects lists.
+func (m *chartMove) deleteKeptConfigMaps() {
+	search := m.block("deploy/docs/reference/adoption.md", "## Find leftover objects", "kubectl get")
+	leftovers := m.run(strings.Replace(search, "deployments,services,hpa,pdb", "configmaps,secrets", 1))
+	deletion := m.block("deploy/docs/other-tools.md", "### Clean up kept ConfigMaps and Secrets", "kubectl delete")
+	for _, match := range regexp.MustCompile(`(?m)^`+m.namespace+` ConfigMap (\S+)`).FindAllStringSubmatch(leftovers, -1) {
+		m.run(strings.Replace(deletion, "settings-abc", match[1], 1))
+	}
 }
