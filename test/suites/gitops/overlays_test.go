@@ -134,7 +134,13 @@ func (o *overlay) mergeOldFiles() {
 	o.refuses(strings.ReplaceAll(removeMarks, "shop-prod", "mistyped"), "does not match the namespace")
 	o.Expect(o.kubectl("get", "services", marks)).To(Equal(marked))
 
-	o.deploy(o.build())
+	if o.name == "staging" && o.tool.deployWithoutPruning != nil {
+		o.tool.deployWithoutPruning(o.journey, o.build())
+		o.refusesForNow(removeMarks)
+		o.run(o.block(kustomizePage, goingBack, "kubectl delete"))
+	} else {
+		o.deploy(o.build())
+	}
 	o.run(removeMarks)
 	o.tool.syncByHand(o.journey, o.build())
 }

@@ -67,12 +67,6 @@ func (e *environment) runPrintedCommands(messages string) {
 	e.run(strings.Join(commands, "\n"))
 }
 
-// refusesForNow expects a block to stop at its kubectl wait.
-func (e *environment) refusesForNow(block string) {
-	e.t.Helper()
-	e.refuses(strings.Replace(block, "kubectl wait", "kubectl wait --timeout=0", 1), "condition not met")
-}
-
 // retire removes the service from the tool's source, or runs the given command if there is no tool.
 func (e *environment) retire(kubectlDelete string) {
 	e.t.Helper()
@@ -142,7 +136,13 @@ func (e *environment) goBackUnderTool() {
 	e.refusesForNow(removeMarks)
 	e.Expect(e.deployment().Annotations).To(Equal(annotations))
 
-	e.deploy(e.read("web.yaml"))
+	if e.tool.deployWithoutPruning != nil {
+		e.tool.deployWithoutPruning(e.journey, e.read("web.yaml"))
+		e.refusesForNow(removeMarks)
+		e.run(e.block(adoptPage, goingBack, "kubectl delete"))
+	} else {
+		e.deploy(e.read("web.yaml"))
+	}
 	e.Eventually(func() []string { return e.uids("appl") }).Should(BeEmpty())
 	findLeftovers := e.block("deploy/docs/reference/adoption.md", "## Find leftover objects", "kubectl get")
 	e.Expect(e.run(findLeftovers)).To(ContainSubstring(e.namespace + " Service web "))

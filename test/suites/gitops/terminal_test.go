@@ -77,6 +77,12 @@ func (t *terminal) refuses(script, message string) string {
 	return output
 }
 
+// refusesForNow expects a block to stop at its kubectl wait.
+func (t *terminal) refusesForNow(block string) {
+	t.t.Helper()
+	t.refuses(strings.Replace(block, "kubectl wait", "kubectl wait --timeout=0", 1), "condition not met")
+}
+
 func (t *terminal) read(file string) string {
 	content, err := os.ReadFile(filepath.Join(t.folder, file))
 	t.Expect(err).NotTo(HaveOccurred())

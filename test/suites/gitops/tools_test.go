@@ -26,6 +26,8 @@ type tool struct {
 	deploy func(j *journey, manifests string)
 	// syncByHand is the sync that ends the way back. It is nil for kubectl, which tracks no objects.
 	syncByHand func(j *journey, manifests string)
+	// deployWithoutPruning releases a commit, and leaves the objects that have no manifest. Only one tool has it.
+	deployWithoutPruning func(j *journey, manifests string)
 }
 
 func (t tool) prunes() bool { return t.syncByHand != nil }
@@ -40,6 +42,8 @@ var (
 		importFlag: "--field-manager=" + argoManager,
 		deploy:     argoSync{serverSide: true, outOfSyncOnly: true}.run,
 		syncByHand: argoSync{serverSide: true}.run,
+
+		deployWithoutPruning: argoSync{serverSide: true, outOfSyncOnly: true, skipsPruning: true}.run,
 	}
 )
 
@@ -106,12 +110,16 @@ const (
 type argoSync struct {
 	// These are the sync options ServerSideApply and ApplyOutOfSyncOnly.
 	serverSide, outOfSyncOnly bool
+	// skipsPruning leaves the objects that have no manifest, as Argo CD does by default.
+	skipsPruning bool
 }
 
 func (s argoSync) run(j *journey, manifests string) {
 	j.t.Helper()
 	source := j.objectsOf(manifests)
-	s.prune(j, source)
+	if !s.skipsPruning {
+		s.prune(j, source)
+	}
 
 	var applied []*unstructured.Unstructured
 	for _, object := range source {
