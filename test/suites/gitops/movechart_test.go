@@ -30,7 +30,20 @@ type chartMove struct {
 	firstUpgrade, adopt                     manual.Command
 }
 
+// newChartMove installs the chart with Helm.
 func newChartMove(j *journey, values string) *chartMove {
+	m := checkOutChart(j, values)
+	install := "helm install shop chart --namespace shop --values prod.yaml"
+	if j.isClientSide {
+		install += " --server-side=false"
+	}
+	m.run(install)
+	m.recordPods()
+	return m
+}
+
+// checkOutChart copies the chart and reads the page's commands. It deploys nothing.
+func checkOutChart(j *journey, values string) *chartMove {
 	m := &chartMove{terminal: j.newTerminal("--namespace shop", "--namespace "+j.namespace, "prod.yaml", values), values: values}
 	j.Expect(os.CopyFS(m.folder, os.DirFS("testdata/shop"))).To(Succeed())
 	helm, err := harness.BuildHelm(j.t.Context())
@@ -46,13 +59,6 @@ func newChartMove(j *journey, values string) *chartMove {
 	j.Expect(commands).To(HaveLen(2))
 	m.firstUpgrade, m.adopt = commands[0], commands[1]
 	m.upgrade = m.firstUpgrade.Script
-
-	install := "helm install shop chart --namespace shop --values prod.yaml"
-	if j.isClientSide {
-		install += " --server-side=false"
-	}
-	m.run(install)
-	m.recordPods()
 	return m
 }
 
