@@ -18,6 +18,6 @@ spec:
     namespace: shop
   syncPolicy:
     # Pruning also deletes a generated ConfigMap or Secret that the pods of a blocked release still need. To keep it, see
-    # deploy/docs/other-tools.md#keep-generated-configmaps-and-secrets.
+    # deploy/docs/pruning.md.
     automated: {prune: true}
     syncOptions: [PrunePropagationPolicy=background]

@@ -9,7 +9,7 @@ spec:
   interval: 10m
   path: ./shop
   # Pruning also deletes a generated ConfigMap or Secret that the pods of a blocked release still need. To keep it, see
-  # deploy/docs/other-tools.md#keep-generated-configmaps-and-secrets.
+  # deploy/docs/pruning.md.
   prune: true
   wait: true
   timeout: 5m

@@ -138,7 +138,7 @@ func (j *journey) upgradeWith(c *chart.Chart, values common.Values, flags func(*
 func (j *journey) adoptAsValues() string {
 	j.Expect(j.adopt("--field-manager=helm")).To(And(ContainSubstring("deploy/samples/chart"), ContainSubstring("Adopt every release")))
 	j.Expect(j.application).NotTo(ContainSubstring("namespace:"))
-	manual, err := os.ReadFile(exampleChart + "/../../docs/reference/adoption.md")
+	manual, err := os.ReadFile(exampleChart + "/../../docs/reference/move-discouraged.md")
 	j.Expect(err).NotTo(HaveOccurred())
 	script := regexp.MustCompile(`sed -n '(.*)'`).FindSubmatch(manual)
 	j.Expect(script).To(HaveLen(2))
@@ -248,7 +248,7 @@ func rollBackAdoption(j *journey, serverSide string) {
 		j.Expect(live.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", image)))
 	}
 
-	manual, err := os.ReadFile("../../../deploy/docs/reference/adoption.md")
+	manual, err := os.ReadFile("../../../deploy/docs/reference/move-discouraged.md")
 	j.Expect(err).NotTo(HaveOccurred())
 	command := regexp.MustCompile(`(?m)^helm rollback .*`).FindString(string(manual))
 	rollback := action.NewRollback(j.release.config)

@@ -103,7 +103,7 @@ func keepHashedConfigMap(j *journey) {
 	m := newChartMove(j, "staging.yaml")
 	m.move()
 	const hashedName = "name: settings-{{ toJson .Values.settings | sha256sum | trunc 8 }} "
-	metadata, err := manual.Manifest("deploy/docs/other-tools.md", "## Keep generated ConfigMaps and Secrets")
+	metadata, err := manual.Manifest("deploy/docs/pruning.md", "## With Helm, Flux or Argo CD")
 	m.Expect(err).NotTo(HaveOccurred())
 	m.edit("chart/templates/configmap.yaml", strings.NewReplacer("metadata: {name: settings}", metadata+"  "+hashedName).Replace)
 	m.edit("chart/templates/_deployment.yaml", strings.NewReplacer("name: settings", hashedName).Replace)
@@ -150,9 +150,9 @@ func keepHashedConfigMap(j *journey) {
 
 // deleteKeptConfigMaps deletes each ConfigMap of the journey that the manual's search for leftover objects lists.
 func (m *chartMove) deleteKeptConfigMaps() {
-	search := m.block("deploy/docs/reference/adoption.md", "## Find leftover objects", "kubectl get")
+	search := m.block("deploy/docs/reference/move-repairs.md", "## Find leftover objects", "kubectl get")
 	leftovers := m.run(strings.Replace(search, "deployments,services,hpa,pdb", "configmaps,secrets", 1))
-	deletion := m.block("deploy/docs/other-tools.md", "### Clean up kept ConfigMaps and Secrets", "kubectl delete")
+	deletion := m.block("deploy/docs/pruning.md", "## Clean up kept ConfigMaps and Secrets", "kubectl delete")
 	for _, match := range regexp.MustCompile(`(?m)^`+m.namespace+` ConfigMap (\S+)`).FindAllStringSubmatch(leftovers, -1) {
 		m.run(strings.Replace(deletion, "settings-abc", match[1], 1))
 	}

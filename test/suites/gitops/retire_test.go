@@ -144,7 +144,7 @@ func (e *environment) goBackUnderTool() {
 		e.deploy(e.read("web.yaml"))
 	}
 	e.Eventually(func() []string { return e.uids("appl") }).Should(BeEmpty())
-	findLeftovers := e.block("deploy/docs/reference/adoption.md", "## Find leftover objects", "kubectl get")
+	findLeftovers := e.block("deploy/docs/reference/move-repairs.md", "## Find leftover objects", "kubectl get")
 	e.Expect(e.run(findLeftovers)).To(ContainSubstring(e.namespace + " Service web "))
 
 	e.run(removeMarks)

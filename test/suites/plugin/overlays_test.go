@@ -138,7 +138,7 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	protect, err := manual.Script("deploy/docs/adopt.md", "## kubectl apply --prune")
 	Expect(err).NotTo(HaveOccurred())
 	r.run(ctx, o, strings.NewReplacer("/web", "/web-prod", "shop", "shop-prod").Replace(protect))
-	scripts, err := manual.Scripts("deploy/docs/other-tools.md", "## Keep generated ConfigMaps and Secrets")
+	scripts, err := manual.Scripts("deploy/docs/pruning.md", "## With kubectl")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(scripts).To(HaveLen(2))
 	preview, release := scripts[0], scripts[1]
