@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"os/exec"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -112,8 +113,9 @@ func (s *testNamespace) expectConflict(ctx context.Context, name, field, manager
 		Subresource: subresource,
 		APIVersion:  "apps/v1",
 	}))
+	shortName := field[strings.LastIndex(field, ".")+1:]
 	Expect(app.Status.Message).To(And(ContainSubstring("Deployment "+name),
-		ContainSubstring(field), ContainSubstring(manager), ContainSubstring(subresource)))
+		ContainSubstring(shortName), ContainSubstring(manager), ContainSubstring(subresource)))
 	Expect(kstatus(app)).To(Equal(statusFailed))
 }
 

@@ -67,12 +67,12 @@ var _ = Describe("A conflict", suite.Core, func() {
 
 			By("causing a conflict on one field")
 			scale(ctx, "kubectl", 5)
-			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(ConsistOf(ContainSubstring(replicasField)))
+			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(ConsistOf(ContainSubstring("replicas")))
 
 			By("causing a conflict on a second field")
 			editApp(ctx, "ops", "env: [{name: A, value: theirs}]")
 			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(ConsistOf(
-				Not(ContainSubstring("env")), And(ContainSubstring(replicasField), ContainSubstring(`env[name="A"].value`))))
+				Not(ContainSubstring("env")), And(ContainSubstring("replicas"), MatchRegexp(`env A|env\[name="A"\]`))))
 
 			By("triggering reconciles, changing unrelated fields, and restarting the operator")
 			waitForQuiet()

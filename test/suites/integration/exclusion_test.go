@@ -84,7 +84,7 @@ var _ = Describe("Another manager's field that cannot coexist with a field of th
 			change:   byEditOfApp(`env: [{name: A, value: null, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]`),
 			undo:     byEditOfApp(`env: [{name: A, value: ours, valueFrom: null}]`),
 			conflict: onDeployment(appField(`env[name="A"].valueFrom.fieldRef`), "kubectl-edit", byUpdate),
-			against:  appField(`env[name="A"].value`),
+			cause:    `"kubectl-edit" owns env A.valueFrom.fieldRef, which excludes the desired env A`,
 			advice:   "Change one of the two fields that exclude each other",
 		}),
 		Entry("a Service port with a changed number", exclusion{

@@ -39,7 +39,7 @@ var _ = Describe("kubectl", func() {
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		Expect(columns(1)).To(HaveExactElements("web", "registry.example/web:1",
 			Not(BeEmpty()), "False", "True", "FieldConflict", "1", MatchRegexp(`^\d+\w+$`)))
-		Expect(kubectl(ctx, "get", "appl", "--output=wide")).To(And(ContainSubstring("MESSAGE"), ContainSubstring("owns .spec.replicas")))
+		Expect(kubectl(ctx, "get", "appl", "--output=wide")).To(And(ContainSubstring("MESSAGE"), ContainSubstring("owns replicas")))
 	})
 
 	It("scales an Application, and thereby its Deployment", func(ctx SpecContext) {

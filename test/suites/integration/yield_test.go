@@ -122,7 +122,7 @@ var _ = Describe("conflictPolicy Yield", suite.Core, func() {
 		Eventually(ctx, application).Should(And(
 			haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded),
 			haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldsYielded,
-				ContainSubstring("with replicas: 0, deploy that")),
+				ContainSubstring("deploy it with replicas: 0")),
 			haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonFieldsYielded),
 		))
 
