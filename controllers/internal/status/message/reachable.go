@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/controllers/internal/status/message/conflict"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 	"mycompany.io/application-operator/controllers/internal/status/verdict"
 )
@@ -35,7 +34,7 @@ func (f *facts) reachableMessage() string {
 	case v1alpha1.ReasonLoadBalancerPending:
 		return child + " has no address yet, because its load balancer is pending: the Events of the Service show the progress"
 	case v1alpha1.ReasonSelectorMismatch, v1alpha1.ReasonPortWithoutTarget:
-		finding, remedy := outage(f.app, r)
+		finding, remedy := outage(r)
 		return finding + remedy
 	default: // a route describes its own problem
 		return child + " " + r.Remark
@@ -43,14 +42,14 @@ func (f *facts) reachableMessage() string {
 }
 
 // outage says why a Service misses the pods. The remedy continues the finding, and may be empty.
-func outage(app *v1alpha1.Application, r verdict.Reachable) (finding, remedy string) {
+func outage(r verdict.Reachable) (finding, remedy string) {
 	service := r.Child.Describe()
 	isSelector := r.Reason == v1alpha1.ReasonSelectorMismatch
 	switch {
 	case isSelector && r.MissesOnlyOldPods:
 		return service + " reaches no pod until a new one is available, because it does not select the old pods", ""
 	case isSelector:
-		return service + " selects none of this Application's pods", ": restore its selector, in spec.service or with " + conflict.Command(app)
+		return service + " selects none of this Application's pods", ": correct its selector in spec.service, or undo the change to the Service"
 	case r.MissesOnlyOldPods:
 		return fmt.Sprintf("%s reaches no pod on port %d until a new one is available, because the old pods have no port named %s",
 			service, r.Port.Port, phrase.Path(r.Port.TargetPort.StrVal)), ""
