@@ -73,6 +73,19 @@ var _ = Describe("Before a conflict is decided, the plugin", withControllers, fu
 			ContainSubstring(imageField), ContainSubstring(`env[name="B"]`), Not(ContainSubstring(`env[name="A"]`)))))
 	})
 
+	It("says that the release has not worked either if a variable is changed to debug its crash", func(ctx SpecContext) {
+		const rest = "', env: [{name: A, value: ours}]}"
+		startPodDriver(ctx)
+		crashing := podlives.Crash.Image("2")
+		releaseWorkingRevision(ctx, "{image: 'a:1"+rest)
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {minReadySeconds: 60, image: '"+crashing+"'}")
+		Eventually(ctx, podImages).Should(ContainElement(crashing))
+
+		mustKubectl(ctx, "set", "env", "deployment/web", "A=debug")
+		Eventually(ctx, marksOf).WithArguments("conflicts", "web").Should(ConsistOf(
+			MatchRegexp(`live value of .*name="A".* fail now.*, but revision 2 had not worked either, so the cause can be another value\.`)))
+	})
+
 	It("marks the Application's image after an undo of its crash, but not a variable that has worked", func(ctx SpecContext) {
 		const rest = "', env: [{name: A, value: ours}]}"
 		pods := startPodDriver(ctx)

@@ -96,13 +96,22 @@ func failureWith(s *snapshot.State, value podValue) string {
 	// Without the pods, the grade Failing only means that none is ready, as in every rollout that has just begun.
 	if grade == revision.Failing && s.PodsErr == nil {
 		if failure := currentFailure(s, value, rs); failure != "" {
-			return failure
+			return failure + earlierFailure(s, rs)
 		}
 	}
 	if entry, _ := revision.Recorded(s.App, rs); entry.Crashed {
 		return fmt.Sprintf("have crashed in revision %d", entry.Number)
 	}
 	return ""
+}
+
+// earlierFailure continues the mark of a hotfix that was made on top of a bad release, such as a variable for debugging.
+func earlierFailure(s *snapshot.State, suspect *appsv1.ReplicaSet) string {
+	previous := newestReplicaSet(s, func(rs *appsv1.ReplicaSet) bool { return revision.Number(rs) < revision.Number(suspect) })
+	if previous == nil || revision.GradeOf(s, previous) < revision.Incomplete {
+		return ""
+	}
+	return fmt.Sprintf(", but revision %d had not worked either, so the cause can be another value", revision.Number(previous))
 }
 
 // hasWorkedBeside reports whether a value is also in a revision that serves now, or in the last one that served before the given one.
