@@ -3,6 +3,7 @@ package importing
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -289,6 +290,7 @@ func manifestOf(app *v1alpha1.Application, namespace string) (*unstructured.Unst
 	application.SetNamespace(namespace)
 	applied, err := application.MarshalJSON()
 	annotations := map[string]string{corev1.LastAppliedConfigAnnotation: string(applied)}
+	maps.Copy(annotations, app.Annotations)
 	if validation.ValidateAnnotationsSize(annotations) == nil {
 		application.SetAnnotations(annotations)
 	}
