@@ -114,6 +114,7 @@ func (e *environment) importLive() string {
 func releaseAfterMigration(j *journey) {
 	e := deployShop(j, withArgoCD, shopWith("annotations: {"+syncWave+`: "2"}`, ""))
 	e.importLive()
+	e.importLive() // as the page advises after a timeout
 	e.release(e.read("app.yaml"))
 	e.expectSamePods(2)
 	e.Expect(e.deployment().Annotations).To(HaveKeyWithValue(syncWave, "2"))
@@ -137,7 +138,8 @@ func releaseAfterMigration(j *journey) {
 	e.Expect(e.objectsOf(imported)).To(HaveExactElements(inWave("5")))
 	for before, after := range map[string]string{"2": "5", "-1": "-1"} {
 		e.kubectl("annotate", "--overwrite", "service/web", syncWave+"="+before)
-		exported, _ := e.journey.run("export", "web")
+		exported, messages := e.journey.run("export", "web")
+		e.Expect(messages).NotTo(ContainSubstring("postBuild"))
 		e.Expect(e.objectsOf(exported)).To(HaveExactElements(inWave("5"), inWave(after)))
 	}
 }
@@ -183,6 +185,9 @@ func moveWithVariables(j *journey) {
 	e.Expect(e.pods(3)).To(HaveEach(HaveField("Spec.Containers", ConsistOf(And(
 		HaveField("Image", "shop:2"),
 		HaveField("Env", Equal([]corev1.EnvVar{{Name: "PASSWORD", Value: "rotated"}, {Name: "LISTEN", Value: "${PORT}"}})))))))
+
+	_, messages = e.journey.run("export", "web")
+	e.Expect(messages).To(ContainSubstring("postBuild"))
 }
 
 // compareOverlayWithWave needs no cluster. The comparison of the page on kustomize must show a wave that Argo CD would not read.

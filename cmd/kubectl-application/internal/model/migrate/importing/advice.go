@@ -21,10 +21,6 @@ const pruningAdvice = "Argo CD must prune in the background, or it can still del
 const snapshotAdvice = "The Application is a snapshot of a Helm chart's output, so the chart's values will no longer reach the adopted objects. " +
 	"If you still use the chart, do not adopt the objects with this command, but follow " + deploytools.HelmPage + "."
 
-// variablesAdvice does not depend on the Kustomization, which the user may not read and which can be in another cluster.
-const variablesAdvice = "Flux applies these objects. If its Kustomization has postBuild, do not commit this output: it has the values of your variables, " +
-	"and those from Secrets in plain text. Convert the manifests instead, as in deploy/docs/adopt.md#fluxs-variables."
-
 // kustomizeAdvice is always printed, because kustomize leaves no trace in an object.
 const kustomizeAdvice = "If kustomize builds these objects, do not commit the import of a live object or of an overlay. " +
 	"Convert the base, and adopt under the live name: see " + kustomize.Page + "."
@@ -39,7 +35,7 @@ func (pl *Planner) Advice(plans []*Plan) []string {
 	converted := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Exists || p.Err != nil })
 	var lines []string
 	if slices.ContainsFunc(plans, func(p *Plan) bool { return p.Document != nil && p.Err == nil && deploytools.Flux.Tracks(p.deployment) }) {
-		lines = append(lines, variablesAdvice)
+		lines = append(lines, deploytools.FluxVariablesAdvice)
 	}
 	isFromChart := slices.ContainsFunc(converted, (*Plan).IsFromChart)
 	if isFromChart {

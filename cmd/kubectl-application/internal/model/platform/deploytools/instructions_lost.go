@@ -9,6 +9,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
+// FluxVariablesAdvice is for a file that is made from live objects of Flux. It does not depend on the Kustomization, which the user
+// may not be allowed to read, and which can be in another cluster.
+const FluxVariablesAdvice = "Flux applies these objects. If its Kustomization has postBuild, do not commit this output: " +
+	"it has the values of your variables, and those from Secrets in plain text. Follow deploy/docs/adopt.md#fluxs-variables instead."
+
 // LostInstructions returns a warning for each instruction to Argo CD or Flux that changes its effect when an Application replaces
 // the objects.
 func LostInstructions(app metav1.Object, objects []*unstructured.Unstructured) []string {
@@ -19,7 +24,7 @@ func LostInstructions(app metav1.Object, objects []*unstructured.Unstructured) [
 		name := object.GetKind() + " " + object.GetName()
 		if own, next := waveOf(object), waveOf(app); own != next {
 			warnings = append(warnings, fmt.Sprintf("%s is in Argo CD's sync wave %d, but will follow the Application in wave %d. "+
-				"Check that the objects in the waves between still work in that order.", name, own, next))
+				"Check that no object in an earlier wave needs it; see %s.", name, own, next, InstructionsPage))
 		}
 		if isLiteral(app) && !isLiteral(object) && hasVariable(object) {
 			warnings = append(warnings, fmt.Sprintf("Flux will no longer substitute the variables of %s, because the Application gets %s from the Deployment. "+
