@@ -32,7 +32,7 @@ type delayedRepairs struct {
 type valueDigest [sha256.Size]byte
 
 func digestOfValue(value any, _ bool) valueDigest {
-	encoded, _ := json.Marshal(value) // the value of an unstructured object always encodes
+	encoded, _ := json.Marshal(value) //nolint:errchkjson // the value of an unstructured object always encodes
 	return sha256.Sum256(encoded)
 }
 

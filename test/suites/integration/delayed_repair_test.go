@@ -43,16 +43,17 @@ func restoredFields(ctx context.Context) (fields []string, err error) {
 	return fields, err
 }
 
+var (
+	probeFields    = []string{appField("livenessProbe.httpGet.port")}
+	variableFields = []string{appField(`env[name="LOG"].name`), appField(`env[name="LOG"].value`)}
+
+	removingProbe    = editing("livenessProbe: null")
+	changingVariable = editing("env: [{name: LOG, value: debug}]")
+	removingVariable = editing("env: [{name: LOG, $patch: delete}]")
+)
+
 var _ = Describe("When a conflict ends, the Event Restored", func() {
 	const first = "image: a:1, replicas: 2"
-	var (
-		probe    = []string{appField("livenessProbe.httpGet.port")}
-		variable = []string{appField(`env[name="LOG"].name`), appField(`env[name="LOG"].value`)}
-
-		removingProbe    = editing("livenessProbe: null")
-		changingVariable = editing("env: [{name: LOG, value: debug}]")
-		removingVariable = editing("env: [{name: LOG, $patch: delete}]")
-	)
 	play := func(ctx SpecContext, steps []repairStep) {
 		GinkgoHelper()
 		for _, step := range append([]repairStep{releasing(first)}, steps...) {
@@ -66,16 +67,16 @@ var _ = Describe("When a conflict ends, the Event Restored", func() {
 		play(ctx, steps)
 		Eventually(ctx, restoredFields).Should(ConsistOf(want))
 	},
-		Entry("a probe that was removed during the conflict", probe, scalingTo(0), removingProbe, scalingTo(2)),
-		Entry("a probe that the conflicting write has removed", probe, editing("image: a:fix, livenessProbe: null"), editing("image: a:1")),
-		Entry("a probe that the ending write has removed", probe, editing("image: a:fix"), editing("image: a:1, livenessProbe: null")),
-		Entry("only the probe if an edit of the spec ends the conflict", probe,
+		Entry("a probe that was removed during the conflict", probeFields, scalingTo(0), removingProbe, scalingTo(2)),
+		Entry("a probe that the conflicting write has removed", probeFields, editing("image: a:fix, livenessProbe: null"), editing("image: a:1")),
+		Entry("a probe that the ending write has removed", probeFields, editing("image: a:fix"), editing("image: a:1, livenessProbe: null")),
+		Entry("only the probe if an edit of the spec ends the conflict", probeFields,
 			scalingTo(5), removingProbe, releasing("image: a:2, replicas: 5, args: [new]")),
-		Entry("a probe that was removed while a release waited", probe,
+		Entry("a probe that was removed while a release waited", probeFields,
 			scalingTo(5), releasing("image: a:2, replicas: 2, args: [new]"), removingProbe, scalingTo(2)),
-		Entry("a probe that was removed during a pause", probe, releasing(first+", paused: true"), removingProbe, releasing(first)),
-		Entry("the conflicting variable if it was removed", variable, changingVariable, removingVariable),
-		Entry("a yielded variable if it was removed", variable, releasing(first+", conflictPolicy: Yield"), changingVariable, removingVariable),
+		Entry("a probe that was removed during a pause", probeFields, releasing(first+", paused: true"), removingProbe, releasing(first)),
+		Entry("the conflicting variable if it was removed", variableFields, changingVariable, removingVariable),
+		Entry("a yielded variable if it was removed", variableFields, releasing(first+", conflictPolicy: Yield"), changingVariable, removingVariable),
 		Entry("an unowned count that has changed beside another conflict", []string{replicasField},
 			editing("image: a:fix"), scalingTo(0), scalingTo(2), scalingTo(6), editing("image: a:1")),
 	)
@@ -85,7 +86,7 @@ var _ = Describe("When a conflict ends, the Event Restored", func() {
 
 		// Events are sent in order, so one that follows shows that no earlier one is missing.
 		editApp(ctx, "kubectl-edit", "livenessProbe: null")
-		Eventually(ctx, restoredFields).Should(ConsistOf(probe))
+		Eventually(ctx, restoredFields).Should(ConsistOf(probeFields))
 	},
 		Entry("the fields of a release that has waited", scalingTo(5), releasing("image: a:2, replicas: 2, args: [new]"), scalingTo(2)),
 		Entry("a release of an unowned count that has waited",

@@ -20,7 +20,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 		onlyChanged   = "hotfixPolicy: Absorb, env: [{name: LOG, value: debug}]"
 		withAdded     = "hotfixPolicy: Absorb, env: [{name: LOG, value: debug}, {name: SKIP, value: secret-value}]"
 	)
-	nameVariable := Or(ContainSubstring(addedVariable), ContainSubstring("added env SKIP"))
+	nameVariable := func() OmegaMatcher { return Or(ContainSubstring(addedVariable), ContainSubstring("added env SKIP")) }
 	givenHotfix := func(ctx context.Context, fields string) {
 		givenSynced(ctx, "{image: a:1, "+fields+"}")
 		mustKubectl(ctx, "set", "env", "deployment/web", "LOG=debug", "SKIP=secret-value")
@@ -35,7 +35,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 		givenHotfix(ctx, before)
 
 		for name, text := range textsBeforeDecision(ctx) {
-			Expect(text).To(nameVariable, name)
+			Expect(text).To(nameVariable(), name)
 			Expect(text).To(MatchRegexp(`(?i)put (them|it) into \w+ manifest.*, or remove (them|it)`), name)
 			Expect(text).NotTo(MatchRegexp("secret-value|restartedAt|STAKATER|mesh"), name)
 		}
@@ -127,7 +127,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 
 	It("gets both ways out if it is a variable that an argument uses, and its removal is never the next command", func(ctx SpecContext) {
 		const using = ", envFrom: [{configMapRef: {name: settings}}], args: [$(SKIP)]"
-		offerBothWays := And(nameVariable, MatchRegexp("Copy (them|such a variable) into"),
+		offerBothWays := And(nameVariable(), MatchRegexp("Copy (them|such a variable) into"),
 			ContainSubstring("only if envFrom or the image sets"), Not(MatchRegexp("manifest (or Helm values )?need")))
 		givenHotfix(ctx, before+using)
 		for name, text := range textsBeforeDecision(ctx) {
