@@ -149,7 +149,7 @@ func (j *tracedJourney) runByHand(ctx context.Context, command handCommand) {
 	j.eventually(ctx, func(g Gomega) { j.checkTraces(ctx, g) })
 }
 
-// checkTraces fails until the user can see what became of each hand-made change.
+// checkTraces fails until the user can see the outcome of each hand-made change.
 func (j *tracedJourney) checkTraces(ctx context.Context, g Gomega) {
 	app := j.application(ctx)
 	g.Expect(app.Status.ObservedGeneration).To(Equal(app.Generation))

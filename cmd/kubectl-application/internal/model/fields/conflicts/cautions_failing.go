@@ -81,7 +81,7 @@ func markFailing(s *snapshot.State, side string, values []podValue) (cautions []
 	return cautions
 }
 
-// failureWith returns what has become of the pods with a value, such as "have crashed in revision 2". It returns "" if they work,
+// failureWith describes the failure of the pods with a value, such as "have crashed in revision 2". It returns "" if they work,
 // or if the value cannot be the cause.
 func failureWith(s *snapshot.State, value podValue) string {
 	rs := newestReplicaSet(s, value.isIn)
