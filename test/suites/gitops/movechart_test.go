@@ -204,7 +204,7 @@ func moveChartAfterHotfix(j *journey) {
 	m.recordPods()
 	m.prepareChart()
 	m.handOver()
-	m.refuses(m.adopt.Script, ".spec.replicas")
+	m.refuses(m.adopt.Script, "owns replicas")
 
 	m.edit(m.values, strings.NewReplacer("replicaCount: 2", "replicaCount: 6\nimage: {tag: fix}").Replace)
 	m.run(m.upgrade)

@@ -217,7 +217,7 @@ var _ = Describe("A controller that keeps rewriting a field", func() {
 			givenSynced(ctx, `{image: "a:1", `+rest+`}`)
 			write(ctx, 0)
 			awaitConflicts(ctx)
-			Expect(syncedMessage(ctx)).To(ContainSubstring("; if not, set spec.conflictPolicy to Yield"))
+			Expect(syncedMessage(ctx)).To(ContainSubstring("keeps writing a field, set spec.conflictPolicy to Yield"))
 			Expect(succeeds(ctx, "keep", "web", "--all", "--yes")).To(ContainSubstring(`"conflictPolicy":"Yield"`))
 			write(ctx, 1)
 			awaitConflicts(ctx)

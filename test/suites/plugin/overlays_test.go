@@ -153,7 +153,7 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	By("releasing new settings during a conflict")
 	r.run(ctx, o, "kubectl scale deployment/web-prod --namespace shop-prod --replicas=2")
 	r.edit("base/kustomization.yaml", "zone=west", "zone=north")
-	Expect(r.try(ctx, o, release).stderr).To(ContainSubstring(".spec.replicas"))
+	Expect(r.try(ctx, o, release).stderr).To(ContainSubstring("owns replicas"))
 	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("west"))
 	r.edit("base/app.yaml", "replicas: 1", "replicas: 2")
 	r.run(ctx, o, release)
