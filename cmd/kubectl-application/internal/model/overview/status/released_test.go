@@ -72,6 +72,10 @@ var releasedDiagnoses = map[string]map[string]string{
 		"no node satisfies their topology spread constraints (Unschedulable). " +
 			"Check topologyKey and maxSkew, or use ScheduleAnyway in the Application": "Unschedulable",
 	},
+	"v0.1.0-alpha.25": {
+		"container app is still being created (ContainerCreating). Check the pod's Events": "ContainerCreating",
+		"container app keeps exiting with exit code 3 (CrashLoopBackOff). Read its log":    "CrashLoopBackOff",
+	},
 }
 
 // reportOnMessage returns the report on a rollout whose pods were not read, as in a list.
