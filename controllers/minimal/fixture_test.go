@@ -1,0 +1,195 @@
+package minimal
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/config"
+	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// fixture is one Application and its children, in a namespace of their own. Nothing reconciles them until the test
+// calls reconcile or startManager.
+type fixture struct {
+	t          *testing.T
+	reconciler *Reconciler
+	key        client.ObjectKey
+}
+
+// newFixture creates an Application whose spec is the given JSON.
+func newFixture(t *testing.T, spec string) *fixture {
+	t.Helper()
+	recordInputs()
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
+	check(t, admin.Create(t.Context(), namespace))
+	f := &fixture{t: t, reconciler: &Reconciler{Client: admin}, key: client.ObjectKey{Namespace: namespace.Name, Name: "web"}}
+
+	app := &v1alpha1.Application{ObjectMeta: f.objectMeta()}
+	check(t, json.Unmarshal([]byte(spec), &app.Spec))
+	check(t, admin.Create(t.Context(), app))
+	return f
+}
+
+func (f *fixture) tryReconcile() (ctrl.Result, error) {
+	return f.reconciler.Reconcile(f.t.Context(), ctrl.Request{NamespacedName: f.key})
+}
+
+// reconcile runs one reconcile, which must neither fail nor ask for a retry.
+func (f *fixture) reconcile() {
+	f.t.Helper()
+	if result, err := f.tryReconcile(); err != nil || !result.IsZero() {
+		f.t.Fatalf("the reconcile returned %+v and the error %v, want no retry and no error", result, err)
+	}
+}
+
+// startManager runs the reconciler with its watches and its cache, until the test ends.
+func (f *fixture) startManager() {
+	f.t.Helper()
+	mgr, err := ctrl.NewManager(restConfig, ctrl.Options{
+		Cache:      cache.Options{DefaultNamespaces: map[string]cache.Config{f.key.Namespace: {}}},
+		Controller: config.Controller{SkipNameValidation: new(true)}, // several tests start this controller
+		Metrics:    metricsserver.Options{BindAddress: "0"},
+	})
+	check(f.t, err)
+	check(f.t, (&Reconciler{Client: mgr.GetClient()}).SetupWithManager(mgr))
+
+	stopped := make(chan error, 1)
+	go func() { stopped <- mgr.Start(f.t.Context()) }()
+	f.t.Cleanup(func() { check(f.t, <-stopped) })
+}
+
+// editSpec merges the given JSON into the Application's spec.
+func (f *fixture) editSpec(fields string) {
+	f.t.Helper()
+	check(f.t, admin.Patch(f.t.Context(), f.app(), client.RawPatch(types.MergePatchType, []byte(`{"spec": `+fields+`}`))))
+}
+
+// patch changes a child as `kubectl patch` does, under the given field manager.
+func (f *fixture) patch(manager string, child client.Object, body string) {
+	f.t.Helper()
+	check(f.t, admin.Patch(f.t.Context(), child, client.RawPatch(types.StrategicMergePatchType, []byte(body)), client.FieldOwner(manager)))
+}
+
+// setImage changes the Deployment as `kubectl set image` does.
+func (f *fixture) setImage(image string) {
+	f.t.Helper()
+	f.patch("kubectl-set", f.deployment(), `{"spec": {"template": {"spec": {"containers": [{"name": "app", "image": "`+image+`"}]}}}}`)
+}
+
+// scale uses the Deployment's scale subresource, as `kubectl scale` and autoscalers do.
+func (f *fixture) scale(manager string, replicas int32) {
+	f.t.Helper()
+	scale := &autoscalingv1.Scale{ObjectMeta: f.objectMeta(), Spec: autoscalingv1.ScaleSpec{Replicas: replicas}}
+	check(f.t, admin.SubResource("scale").Update(f.t.Context(), f.deployment(), client.WithSubResourceBody(scale), client.FieldOwner(manager)))
+}
+
+// removeManager removes a manager from the managedFields of a child, which changes no value.
+func (f *fixture) removeManager(manager string, child client.Object) {
+	f.t.Helper()
+	isOfManager := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == manager }
+	child.SetManagedFields(slices.DeleteFunc(child.GetManagedFields(), isOfManager))
+	check(f.t, admin.Update(f.t.Context(), child))
+}
+
+func (f *fixture) objectMeta() metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: f.key.Namespace, Name: f.key.Name}
+}
+
+func (f *fixture) app() *v1alpha1.Application     { return get(f, &v1alpha1.Application{}) }
+func (f *fixture) deployment() *appsv1.Deployment { return get(f, &appsv1.Deployment{}) }
+func (f *fixture) service() *corev1.Service       { return get(f, &corev1.Service{}) }
+
+func get[T client.Object](f *fixture, object T) T {
+	f.t.Helper()
+	check(f.t, admin.Get(f.t.Context(), f.key, object))
+	return object
+}
+
+func (f *fixture) exists(object client.Object) bool {
+	f.t.Helper()
+	err := admin.Get(f.t.Context(), f.key, object)
+	check(f.t, client.IgnoreNotFound(err))
+	return err == nil
+}
+
+// synced returns the Application's condition Synced, or an empty condition.
+func (f *fixture) synced() metav1.Condition {
+	if synced := meta.FindStatusCondition(f.app().Status.Conditions, "Synced"); synced != nil {
+		return *synced
+	}
+	return metav1.Condition{}
+}
+
+// view is what a user sees with kubectl.
+type view struct {
+	// Image and Replicas are those of the Deployment.
+	Image    string
+	Replicas int32
+	// Synced is the reason of that condition.
+	Synced    string
+	Conflicts []shownConflict
+}
+
+type shownConflict struct{ Kind, Field, Manager string }
+
+func (f *fixture) view() view {
+	v := view{Synced: f.synced().Reason}
+	for _, c := range f.app().Status.Conflicts {
+		v.Conflicts = append(v.Conflicts, shownConflict{Kind: c.Kind, Field: c.Field, Manager: c.Manager})
+	}
+	if deployment := new(appsv1.Deployment); f.exists(deployment) {
+		v.Image = deployment.Spec.Template.Spec.Containers[0].Image
+		v.Replicas = *deployment.Spec.Replicas
+	}
+	return v
+}
+
+func (f *fixture) want(want view) {
+	f.t.Helper()
+	if diff := cmp.Diff(want, f.view()); diff != "" {
+		f.t.Fatalf("the user sees something else (-want +got):\n%s", diff)
+	}
+}
+
+// waitFor waits until the reconciler that startManager has started brings the view about.
+func (f *fixture) waitFor(want view) {
+	f.t.Helper()
+	if !f.poll(func() bool { return cmp.Equal(want, f.view()) }) {
+		f.want(want)
+	}
+}
+
+func (f *fixture) eventually(description string, holds func() bool) {
+	f.t.Helper()
+	if !f.poll(holds) {
+		f.t.Fatalf("timed out waiting until %s", description)
+	}
+}
+
+func (f *fixture) poll(holds func() bool) bool {
+	condition := func(context.Context) (bool, error) { return holds(), nil }
+	return wait.PollUntilContextTimeout(f.t.Context(), 20*time.Millisecond, timeout, true, condition) == nil
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,122 @@
+package minimal
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+)
+
+var imageConflict = shownConflict{Kind: "Deployment", Field: `.spec.template.spec.containers[name="app"].image`, Manager: "kubectl-set"}
+
+// Rule 1: apply only the fields that you own.
+
+func TestReconcilerOwnsOnlyTheFieldsThatTheSpecSets(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1"}`)
+	f.reconcile()
+	f.reconcile() // by now, the live Deployment has the API server's defaults
+
+	owned, err := appsv1ac.ExtractDeployment(f.deployment(), string(fieldOwner))
+	check(t, err)
+	if owned.Spec == nil {
+		t.Fatalf("%s has not applied the Deployment: %v", fieldOwner, f.deployment().ManagedFields)
+	}
+	if owned.Spec.Replicas != nil || owned.Spec.Strategy != nil {
+		t.Errorf("the reconciler owns a default of the API server: %v", f.deployment().ManagedFields)
+	}
+	want := corev1ac.PodSpec().WithContainers(corev1ac.Container().WithName("app").WithImage("web:1"))
+	if diff := cmp.Diff(want, owned.Spec.Template.Spec); diff != "" {
+		t.Errorf("the reconciler owns other fields of the pods (-want +got):\n%s", diff)
+	}
+}
+
+func TestReleaseKeepsTheFieldsOfOtherManagers(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1"}`)
+	f.reconcile()
+	f.scale("autoscaler", 5)
+
+	f.editSpec(`{"image": "web:2"}`)
+	f.reconcile()
+	f.want(view{Image: "web:2", Replicas: 5, Synced: "Synced"})
+}
+
+// Rule 2: use a stable field manager, and never force.
+
+func TestStatusHasAFieldManagerOfItsOwn(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1"}`)
+	f.reconcile()
+
+	var appliers []string
+	for _, entry := range f.app().ManagedFields {
+		if entry.Subresource == "status" && entry.Operation == metav1.ManagedFieldsOperationApply {
+			appliers = append(appliers, entry.Manager)
+		}
+	}
+	if diff := cmp.Diff([]string{string(statusFieldOwner)}, appliers); diff != "" {
+		t.Errorf("other managers have applied the status (-want +got):\n%s", diff)
+	}
+}
+
+func TestReleaseNeverOverwritesTheValueOfAnotherManager(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "replicas": 2}`)
+	f.reconcile()
+	f.scale("autoscaler", 5)
+
+	f.editSpec(`{"image": "web:2"}`)
+	f.reconcile()
+	f.want(view{
+		Image: "web:1", Replicas: 5, Synced: "FieldConflict",
+		Conflicts: []shownConflict{{Kind: "Deployment", Field: ".spec.replicas", Manager: "autoscaler"}},
+	})
+
+	// Once the spec leaves the count to the other manager, the release goes out.
+	f.editSpec(`{"replicas": null}`)
+	f.reconcile()
+	f.want(view{Image: "web:2", Replicas: 5, Synced: "Synced"})
+}
+
+// Rule 3: show conflicts.
+
+func TestStatusListsTheConflictsOfAllChildrenInAStableOrder(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "replicas": 2, "port": 8080, "expose": "ClusterIP"}`)
+	f.reconcile()
+	f.setImage("web:hotfix")
+	f.scale("kubectl", 5)
+	f.patch("kubectl-edit", f.service(), `{"spec": {"type": "NodePort"}}`)
+
+	for range 20 { // the API server's order is random
+		f.reconcile()
+		f.want(view{Image: "web:hotfix", Replicas: 5, Synced: "FieldConflict", Conflicts: []shownConflict{
+			{Kind: "Deployment", Field: ".spec.replicas", Manager: "kubectl"},
+			imageConflict,
+			{Kind: "Service", Field: ".spec.type", Manager: "kubectl-edit"},
+		}})
+	}
+}
+
+func TestNextReleaseGoesOutAfterTheRemedyOfTheMessage(t *testing.T) {
+	for _, c := range []struct{ name, imageInSpec string }{
+		{name: "the hotfix stays", imageInSpec: "web:hotfix"},
+		{name: "the hotfix is discarded", imageInSpec: "web:1"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := newFixture(t, `{"image": "web:1"}`)
+			f.reconcile()
+			f.setImage("web:hotfix")
+			f.reconcile()
+			f.want(view{Image: "web:hotfix", Replicas: 1, Synced: "FieldConflict", Conflicts: []shownConflict{imageConflict}})
+
+			f.editSpec(`{"image": "` + c.imageInSpec + `"}`)
+			f.reconcile()
+			f.removeManager("kubectl-set", f.deployment())
+			f.reconcile()
+			f.want(view{Image: c.imageInSpec, Replicas: 1, Synced: "Synced"})
+
+			f.editSpec(`{"image": "web:2"}`)
+			f.reconcile()
+			f.want(view{Image: "web:2", Replicas: 1, Synced: "Synced"})
+		})
+	}
+}

@@ -1,0 +1,81 @@
+package minimal
+
+import (
+	"context"
+	"encoding/json"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/client-go/util/csaupgrade"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// formerManager is the field manager under which your operator has sent Create and Update.
+const formerManager = "manager"
+
+// takeOver gives the fields of formerManager to a new manager. It changes no value, and sends nothing if there are none.
+func takeOver(ctx context.Context, c client.Client, live client.Object, manager client.FieldOwner, options ...csaupgrade.Option) error {
+	patch, err := csaupgrade.UpgradeManagedFieldsPatch(live, sets.New(formerManager), string(manager), options...)
+	if err != nil || patch == nil {
+		return err
+	}
+	return c.Patch(ctx, live, client.RawPatch(types.JSONPatchType, patch))
+}
+
+func TestFormerOperatorFreezesTheStatusUntilItsFieldsAreTakenOver(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1"}`)
+	f.reconcileAsFormerOperator()
+
+	// The release is blocked, but the status cannot say so.
+	f.editSpec(`{"image": "web:2"}`)
+	if _, err := f.tryReconcile(); !apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
+		t.Errorf("got the error %v, want a conflict on the status", err)
+	}
+	f.want(view{Image: "web:1", Replicas: 1, Synced: "Synced"})
+
+	check(t, takeOver(t.Context(), admin, f.app(), statusFieldOwner, csaupgrade.Subresource("status")))
+	f.reconcile()
+	blocked := shownConflict{Kind: "Deployment", Field: imageConflict.Field, Manager: formerManager}
+	f.want(view{Image: "web:1", Replicas: 1, Synced: "FieldConflict", Conflicts: []shownConflict{blocked}})
+
+	check(t, takeOver(t.Context(), admin, f.deployment(), fieldOwner))
+	f.reconcile()
+	f.want(view{Image: "web:2", Replicas: 1, Synced: "Synced"})
+}
+
+func TestTakeOverKeepsThePodsAndTheFieldsOfOtherManagers(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1"}`)
+	f.reconcileAsFormerOperator()
+	f.scale("autoscaler", 5)
+	before := f.deployment().Spec
+
+	check(t, takeOver(t.Context(), admin, f.deployment(), fieldOwner))
+	check(t, takeOver(t.Context(), admin, f.app(), statusFieldOwner, csaupgrade.Subresource("status")))
+	f.reconcile()
+	if diff := cmp.Diff(before, f.deployment().Spec); diff != "" {
+		t.Errorf("the Deployment has changed (-before +after):\n%s", diff)
+	}
+}
+
+// reconcileAsFormerOperator writes the Deployment with Create, and the status with Update.
+func (f *fixture) reconcileAsFormerOperator() {
+	f.t.Helper()
+	app := f.app()
+	encoded, err := json.Marshal(buildDeployment(app))
+	check(f.t, err)
+	deployment := &appsv1.Deployment{}
+	check(f.t, json.Unmarshal(encoded, deployment))
+	check(f.t, admin.Create(f.t.Context(), deployment, client.FieldOwner(formerManager)))
+
+	app.Status.ObservedGeneration = app.Generation
+	meta.SetStatusCondition(&app.Status.Conditions, metav1.Condition{
+		Type: "Synced", Status: metav1.ConditionTrue, Reason: "Synced", Message: "Updated.", ObservedGeneration: app.Generation,
+	})
+	check(f.t, admin.Status().Update(f.t.Context(), app, client.FieldOwner(formerManager)))
+}

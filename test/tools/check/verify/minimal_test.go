@@ -1,0 +1,33 @@
+package verify
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestMinimalReconcilerIsOneShortFile(t *testing.T) {
+	const limit = 240
+	for path, source := range readFiles(t, ".go") {
+		if !strings.HasPrefix(path, "controllers/minimal/") || strings.HasSuffix(path, "_test.go") {
+			continue
+		}
+		if path != "controllers/minimal/reconciler.go" {
+			t.Errorf("move the code of %s into reconciler.go, because readers copy only that file", path)
+		}
+		if lines := strings.Count(source, "\n"); lines > limit {
+			t.Errorf("%s has %d lines, want at most %d", path, lines, limit)
+		}
+	}
+}
+
+func TestPageOfTheMinimalReconcilerQuotesTheTestedTakeOver(t *testing.T) {
+	page := strings.ReplaceAll(pages(t)["controllers/minimal/README.md"], "\n   ", "\n") // the block is in a list
+	quoted := regexp.MustCompile("(?s)```go\n(// formerManager .*?)```").FindStringSubmatch(page)
+	if quoted == nil {
+		t.Fatal("the page has no block with formerManager")
+	}
+	if !strings.Contains(readFiles(t, ".go")["controllers/minimal/takeover_test.go"], quoted[1]) {
+		t.Errorf("takeover_test.go lacks this code of the page:\n%s", quoted[1])
+	}
+}
