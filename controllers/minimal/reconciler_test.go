@@ -143,7 +143,9 @@ func TestErrorThatIsTooLongForAConditionStillReachesTheStatus(t *testing.T) {
 	f := newFixture(t, `{"image": "web:1"}`)
 	denial := errors.New(strings.Repeat("A webhook denies this. ", 2000))
 	f.reconciler.Client = interceptor.NewClient(admin, interceptor.Funcs{
-		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error { return denial },
+		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+			return denial
+		},
 	})
 
 	if _, err := f.tryReconcile(); !errors.Is(err, denial) {
