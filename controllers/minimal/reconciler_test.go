@@ -66,6 +66,24 @@ func TestServiceLeadsToThePodsUntilTheSpecDropsExpose(t *testing.T) {
 	}
 }
 
+func TestReleaseGoesOutOnceTheSpecHasAPortThatWasChangedByHand(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "port": 8080}`)
+	f.reconcile()
+	edited := f.deployment()
+	edited.Spec.Template.Spec.Containers[0].Ports[0].ContainerPort = 9090
+	check(t, admin.Update(t.Context(), edited, client.FieldOwner("kubectl-edit")))
+	if _, err := f.tryReconcile(); !strings.Contains(fmt.Sprint(err), "Duplicate value") {
+		t.Errorf("got the error %v, want one about the port's name", err)
+	}
+
+	f.editSpec(`{"port": 9090}`)
+	f.reconcile()
+	f.removeManager("kubectl-edit", f.deployment())
+	f.editSpec(`{"image": "web:2", "port": 8080}`)
+	f.reconcile()
+	f.want(view{Image: "web:2", Replicas: 1, Synced: "Synced"})
+}
+
 func TestServiceOfSomebodyElseIsNeitherDeletedNorChanged(t *testing.T) {
 	f := newFixture(t, `{"image": "web:1"}`)
 	foreign := &corev1.Service{ObjectMeta: f.objectMeta(), Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Name: "sql", Port: 5432}}}}

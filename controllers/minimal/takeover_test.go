@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -63,15 +64,41 @@ func TestTakeOverKeepsThePodsAndTheFieldsOfOtherManagers(t *testing.T) {
 	}
 }
 
+func TestServiceKeepsItsPodsIfTheNewBuilderHasAnotherSelector(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "port": 8080, "expose": "ClusterIP"}`)
+	formerLabels := map[string]string{"app": "web"}
+	deployment := buildDeployment(f.app())
+	deployment.Spec.Selector.MatchLabels = formerLabels
+	deployment.Spec.Template.Labels = formerLabels
+	f.createAsFormerOperator(deployment, &appsv1.Deployment{})
+	service := buildService(f.app())
+	service.Spec.Selector = formerLabels
+	f.createAsFormerOperator(service, &corev1.Service{})
+
+	check(t, takeOver(t.Context(), admin, f.deployment(), fieldOwner))
+	check(t, takeOver(t.Context(), admin, f.service(), fieldOwner))
+	if _, err := f.tryReconcile(); !apierrors.IsInvalid(err) {
+		t.Errorf("got the error %v, want one about the Deployment's immutable selector", err)
+	}
+	if diff := cmp.Diff(formerLabels, f.service().Spec.Selector); diff != "" {
+		t.Errorf("the Service selects other pods (-want +got):\n%s", diff)
+	}
+}
+
+// createAsFormerOperator copies an apply configuration into an empty object, and creates that object.
+func (f *fixture) createAsFormerOperator(desired childConfiguration, object client.Object) {
+	f.t.Helper()
+	encoded, err := json.Marshal(desired)
+	check(f.t, err)
+	check(f.t, json.Unmarshal(encoded, object))
+	check(f.t, admin.Create(f.t.Context(), object, client.FieldOwner(formerManager)))
+}
+
 // reconcileAsFormerOperator writes the Deployment with Create, and the status with Update.
 func (f *fixture) reconcileAsFormerOperator() {
 	f.t.Helper()
 	app := f.app()
-	encoded, err := json.Marshal(buildDeployment(app))
-	check(f.t, err)
-	deployment := &appsv1.Deployment{}
-	check(f.t, json.Unmarshal(encoded, deployment))
-	check(f.t, admin.Create(f.t.Context(), deployment, client.FieldOwner(formerManager)))
+	f.createAsFormerOperator(buildDeployment(app), &appsv1.Deployment{})
 
 	app.Status.ObservedGeneration = app.Generation
 	meta.SetStatusCondition(&app.Status.Conditions, metav1.Condition{
