@@ -21,6 +21,7 @@ func TestInstructionsToArgoCDAndFluxAreCarriedOverOrNamed(t *testing.T) {
   spec: {maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}`
 		argo, flux = "argocd.argoproj.io/", "kustomize.toolkit.fluxcd.io/"
 		wave2      = "annotations: {" + argo + "sync-wave: '2'}"
+		keep       = "helm.sh/resource-policy: keep"
 		literal    = "labels: {" + flux + "substitute: disabled}"
 	)
 	inWave2 := metav1.ObjectMeta{Annotations: map[string]string{argo + "sync-wave": "2"}}
@@ -64,6 +65,12 @@ func TestInstructionsToArgoCDAndFluxAreCarriedOverOrNamed(t *testing.T) {
 			deployment: "annotations: {" + argo + "hook: PostSync, link." + argo + "logs: x}",
 			warnings:   []string{argo + "hook: PostSync", "link." + argo + "logs: x"},
 		},
+		"Helm's keep annotation without a trace of Argo CD": {deployment: "annotations: {" + keep + "}"},
+		"Helm's keep annotation under Argo CD": {
+			deployment: "annotations: {" + keep + "}", service: "annotations: {" + argo + "tracking-id: x}",
+			warnings: []string{`Argo CD reads the annotation "` + keep + `" of Deployment web`},
+		},
+		"another resource policy under Argo CD": {deployment: "annotations: {helm.sh/resource-policy: delete, " + argo + "tracking-id: x}"},
 		"Flux's policies": {
 			deployment: "labels: {" + flux + "force: enabled}", autoscaler: "annotations: {" + flux + "ssa: IfNotPresent}",
 			warnings: []string{`Flux reads the label "` + flux + "force: enabled", "IfNotPresent\" of HorizontalPodAutoscaler web"},
@@ -86,6 +93,41 @@ func TestInstructionsToArgoCDAndFluxAreCarriedOverOrNamed(t *testing.T) {
 				}
 				for _, warning := range c.warnings {
 					expectText(t, "stderr", stderr, warning)
+				}
+			})
+		}
+	}
+}
+
+func TestHealthCheckIsAdvisedOnceIfTheInputHasATraceOfArgoCD(t *testing.T) {
+	deployment := func(name, metadata string) string {
+		return fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s, %s}, spec: {selector: {matchLabels: {a: b}},
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}`+"\n---\n", name, metadata)
+	}
+	const (
+		wave = "annotations: {argocd.argoproj.io/sync-wave: '2'}"
+		hook = "{apiVersion: batch/v1, kind: Job, metadata: {name: drop-column, annotations: {argocd.argoproj.io/hook: PostSync}}}"
+	)
+	for _, c := range []struct {
+		name, input string
+		want        int
+	}{
+		{name: "a sync wave", input: deployment("web", wave), want: 1},
+		{name: "two Deployments with waves", input: deployment("web", wave) + deployment("worker", wave), want: 1},
+		{name: "a hook beside the Deployment", input: deployment("web", "") + hook, want: 1},
+		{name: "a tracking label", input: deployment("web", "labels: {argocd.argoproj.io/instance: shop}"), want: 1},
+		{name: "a link", input: deployment("web", "annotations: {link.argocd.argoproj.io/logs: x}"), want: 1},
+		{name: "the field manager", input: deployment("web", "managedFields: [{manager: argocd-controller, operation: Update}]"), want: 1},
+		{name: "no trace", input: deployment("web", "labels: {app.kubernetes.io/instance: shop}")},
+		{name: "a hook of Helm", input: deployment("web", "annotations: {helm.sh/hook-weight: '1'}")},
+		{name: "a key of Flux", input: deployment("web", "labels: {kustomize.toolkit.fluxcd.io/name: shop}")},
+		{name: "a key of Argo Rollouts", input: deployment("web", "annotations: {rollout.argoproj.io/revision: '1'}")},
+	} {
+		for _, form := range []string{"--long-form=false", "--long-form"} {
+			t.Run(c.name+" with "+form, func(t *testing.T) {
+				_, stderr := mustRun(t, c.input, "--filename=-", form)
+				if got := strings.Count(stderr, "reports a failed release as Healthy"); got != c.want {
+					t.Errorf("got %d warnings about the health check, want %d:\n%s", got, c.want, stderr)
 				}
 			})
 		}

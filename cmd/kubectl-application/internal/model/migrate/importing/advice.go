@@ -32,9 +32,13 @@ const runningAdvice = "If a Deployment is already running, do not just deploy th
 // Advice returns the lines that apply to all new Applications alike, and are therefore not comments in each of them. The long
 // form has those comments, because its document does not change between releases.
 func (pl *Planner) Advice(plans []*Plan) []string {
-	converted := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Exists || p.Err != nil })
+	printed := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.Document == nil || p.Err != nil })
+	converted := slices.DeleteFunc(slices.Clone(printed), func(p *Plan) bool { return p.Exists })
 	var lines []string
-	if slices.ContainsFunc(plans, func(p *Plan) bool { return p.Document != nil && p.Err == nil && deploytools.Flux.Tracks(p.deployment) }) {
+	if slices.ContainsFunc(printed, (*Plan).showsArgoCD) {
+		lines = append(lines, deploytools.HealthCheckAdvice)
+	}
+	if slices.ContainsFunc(printed, func(p *Plan) bool { return deploytools.Flux.Tracks(p.deployment) }) {
 		lines = append(lines, deploytools.FluxVariablesAdvice)
 	}
 	isFromChart := slices.ContainsFunc(converted, (*Plan).IsFromChart)

@@ -169,7 +169,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 	p.replicas = result.App.Spec.Replicas
 	p.LeftOutMetadata = p.leftOutMetadata(result.App)
 	pl.addAdvice(p, result)
-	for _, warning := range deploytools.LostInstructions(result.App, p.included) {
+	for _, warning := range deploytools.LostInstructions(result.App, p.included, p.showsArgoCD()) {
 		p.Notes = append(p.Notes, conversion.Note{Text: warning})
 	}
 	p.Document, err = pl.document(result)

@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
 // Source is a Deployment to import, with its Services.
@@ -39,6 +40,8 @@ type Source struct {
 	obstacles map[*unstructured.Unstructured]string
 	// current is the Deployment in the cluster. It is the manifest if the cluster lacks the Deployment, or was not read.
 	current *unstructured.Unstructured
+	// filesShowArgoCD is set if any object of the input files shows a trace of Argo CD, as a Job with a hook does.
+	filesShowArgoCD bool
 	// scaler names the controller that manages the replica count. It is empty if users do.
 	scaler string
 	// Warning explains why the Application may contain server defaults.
@@ -56,6 +59,12 @@ func (s *Source) Arguments() []string {
 		return []string{s.Reference(), "service/" + s.namedService.GetName()}
 	}
 	return []string{s.Reference()}
+}
+
+// showsArgoCD reports whether the input files, the Deployment or its Service show a trace of Argo CD.
+func (s *Source) showsArgoCD() bool {
+	hasTrace := func(object *unstructured.Unstructured) bool { return object != nil && deploytools.ShowsArgoCD(object) }
+	return s.filesShowArgoCD || hasTrace(s.current) || hasTrace(s.service)
 }
 
 // checkNamedService fails if an existing Application lacks the named Service, although a first import would have included it.

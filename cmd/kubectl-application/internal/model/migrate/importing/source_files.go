@@ -6,16 +6,22 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
 // Manifests holds the objects read from files, grouped by their role in an import.
 type Manifests struct {
 	deployments, services, autoscalers, optional []*unstructured.Unstructured
+	// showArgoCD is set if any object shows a trace of Argo CD.
+	showArgoCD bool
 }
 
 // Add stores an object, and reports whether it can become part of an Application. An object that cannot may still
 // affect the import, as KEDA's ScaledObject does.
 func (m *Manifests) Add(object *unstructured.Unstructured) bool {
+	if deploytools.ShowsArgoCD(object) {
+		m.showArgoCD = true
+	}
 	// Both a HorizontalPodAutoscaler and KEDA's ScaledObject have this field.
 	if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales {
 		m.autoscalers = append(m.autoscalers, object)
@@ -39,6 +45,7 @@ func (m *Manifests) Sources(inCluster Autoscalers) []*Source {
 	for _, deployment := range m.deployments {
 		s := newSource(deployment, m.services)
 		s.optionalCandidates = m.optional
+		s.filesShowArgoCD = m.showArgoCD
 		s.findRenamedService(func() []*unstructured.Unstructured { return m.deployments })
 		s.findScaler(deployment, slices.Concat(m.autoscalers, inCluster(deployment)))
 		sources = append(sources, s)

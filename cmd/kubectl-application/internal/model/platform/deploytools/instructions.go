@@ -8,14 +8,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// InstructionsPage is the manual's page on the labels and annotations in the table instructions.
-const InstructionsPage = "deploy/docs/reference/gitops-instructions.md"
+// InstructionsPage is the manual's section on the labels and annotations in the table instructions.
+const InstructionsPage = "deploy/docs/argo-cd-and-flux.md#instructions"
 
 const (
 	argoCDWaveKey           = "argocd.argoproj.io/sync-wave"
 	argoCDSyncOptionsKey    = "argocd.argoproj.io/sync-options"
 	argoCDCompareOptionsKey = "argocd.argoproj.io/compare-options"
 	argoCDHookKey           = "argocd.argoproj.io/hook"
+	helmResourcePolicyKey   = "helm.sh/resource-policy"
 	fluxSubstituteKey       = "kustomize.toolkit.fluxcd.io/substitute"
 	fluxPruneKey            = "kustomize.toolkit.fluxcd.io/prune"
 )
@@ -41,6 +42,7 @@ var instructions = []instruction{
 	{tool: ArgoCD, key: helmHook},
 	{tool: ArgoCD, key: "helm.sh/hook-weight"},
 	{tool: ArgoCD, key: "helm.sh/hook-delete-policy"},
+	{tool: ArgoCD, key: helmResourcePolicyKey}, // "keep" means Delete=false
 	{tool: ArgoCD, key: "argocd.argoproj.io/ignore-healthcheck"},
 	{tool: ArgoCD, key: "argocd.argoproj.io/ignore-resource-updates"},
 	{tool: ArgoCD, key: "argocd.argoproj.io/ignore-default-links"},

@@ -14,9 +14,14 @@ import (
 const FluxVariablesAdvice = "Flux applies these objects. If its Kustomization has postBuild, do not commit this output: " +
 	"it has the values of your variables, and those from Secrets in plain text. Follow deploy/docs/adopt.md#fluxs-variables instead."
 
+// HealthCheckAdvice is for objects that show a trace of Argo CD. It does not depend on argocd-cm, which the user may not be
+// allowed to read, and which can be in another cluster.
+const HealthCheckAdvice = "Give Argo CD the health check of deploy/docs/argo-cd-and-flux.md, " +
+	"or it reports a failed release as Healthy, and runs later sync waves and hooks while only the old pods serve."
+
 // LostInstructions returns a warning for each instruction to Argo CD or Flux that changes its effect when an Application replaces
 // the objects.
-func LostInstructions(app metav1.Object, objects []*unstructured.Unstructured) []string {
+func LostInstructions(app metav1.Object, objects []*unstructured.Unstructured, showsArgoCD bool) []string {
 	var warnings []string
 	var lost []Setting
 	holders := map[Setting][]string{}
@@ -34,6 +39,11 @@ func LostInstructions(app metav1.Object, objects []*unstructured.Unstructured) [
 		// The keep annotations that an adoption has added are not the user's instructions.
 		for _, s := range settingsOf(Unmark(object).Object) {
 			if s.Key == argoCDWaveKey || hasSetting(s.Key, s.Value, app) {
+				continue
+			}
+			// Many charts have Helm's keep annotation, and only some are deployed by Argo CD.
+			isKeepForArgoCD := showsArgoCD && s.Value == "keep"
+			if s.Key == helmResourcePolicyKey && !isKeepForArgoCD {
 				continue
 			}
 			if holders[s] == nil {

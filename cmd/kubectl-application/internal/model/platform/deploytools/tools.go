@@ -67,7 +67,7 @@ var (
 		Name: "Helm", Manager: "helm", hook: helmHook,
 		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy},
-		keep:            []keepAnnotation{{key: "helm.sh/resource-policy", value: "keep"}},
+		keep:            []keepAnnotation{{key: helmResourcePolicyKey, value: "keep"}},
 		leaving:         leavingHelm,
 		migratesUpdates: []string{"helm"},
 	}

@@ -2,6 +2,7 @@ package deploytools
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -68,6 +69,12 @@ func (t *Tool) Tracks(object metav1.Object) bool {
 		}
 	}
 	return t.managerIsMark && slices.ContainsFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == t.Manager })
+}
+
+// ShowsArgoCD reports whether Argo CD tracks an object, or the object has a label or an annotation in Argo CD's domain.
+func ShowsArgoCD(object metav1.Object) bool {
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(object.GetLabels())), maps.Keys(object.GetAnnotations()))
+	return ArgoCD.Tracks(object) || slices.ContainsFunc(keys, func(key string) bool { return strings.Contains(key, "argocd.argoproj.io/") })
 }
 
 // Pruning returns the tools that delete an object when it is removed from their source, such as a chart or a Git
