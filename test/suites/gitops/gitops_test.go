@@ -25,7 +25,10 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-const healthScript = "resource.customizations.health.application.mycompany.io_Application"
+const (
+	healthSample = "deploy/samples/gitops/argocd-cm.yaml"
+	healthScript = "resource.customizations.health.application.mycompany.io_Application"
+)
 
 // states lists states of an Application, with the health that each tool must report.
 var states = []struct {
@@ -222,10 +225,10 @@ func fluxStatus(g Gomega, object *unstructured.Unstructured) status.Status {
 	return result.Status
 }
 
-// health runs the sample's Lua script as Argo CD does, with the object in the global obj, and returns the result's status.
+// health runs the sample's Lua script on an object.
 func health(t *testing.T, object *unstructured.Unstructured) string {
 	t.Helper()
-	sample, err := os.ReadFile("../../../deploy/samples/gitops/argocd-cm.yaml")
+	sample, err := os.ReadFile("../../../" + healthSample)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -233,10 +236,16 @@ func health(t *testing.T, object *unstructured.Unstructured) string {
 	if err := yaml.Unmarshal(sample, &config); err != nil || config.Data[healthScript] == "" {
 		t.Fatalf("the sample has no script, %v", err)
 	}
+	return runHealthScript(t, config.Data[healthScript], object)
+}
+
+// runHealthScript runs a Lua script as Argo CD does, with the object in the global obj, and returns the result's status.
+func runHealthScript(t *testing.T, script string, object *unstructured.Unstructured) string {
+	t.Helper()
 	state := lua.NewState()
 	defer state.Close()
 	state.SetGlobal("obj", value(state, object.Object))
-	if err := state.DoString(config.Data[healthScript]); err != nil {
+	if err := state.DoString(script); err != nil {
 		t.Fatal(err)
 	}
 	answer, ok := state.Get(-1).(*lua.LTable)

@@ -3,10 +3,8 @@ package gitops
 import (
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/argoproj/gitops-engine/pkg/sync/resource"
 	"github.com/fluxcd/pkg/envsubst"
 	"github.com/fluxcd/pkg/ssa/utils"
 	. "github.com/onsi/gomega"
@@ -56,19 +54,11 @@ func shopWith(metadata, container string) string {
 }
 
 // syncUntilJob applies the waves of a commit in order, and stops after the first wave that has a Job, for which Argo CD would wait.
-// The library's package syncwaves needs an older kubectl, so its package resource reads the annotation.
 func (j *journey) syncUntilJob(manifests string) {
 	j.t.Helper()
-	waves := map[int][]*unstructured.Unstructured{}
-	for _, object := range j.objectsOf(manifests) {
-		wave, _ := strconv.Atoi(strings.Join(resource.GetAnnotationCSVs(object, syncWave), ",")) // the default is 0
-		waves[wave] = append(waves[wave], object)
-	}
-	for _, wave := range slices.Sorted(maps.Keys(waves)) {
-		text, err := utils.ObjectsToYAML(waves[wave])
-		j.Expect(err).NotTo(HaveOccurred())
-		j.apply(text, "--field-manager="+argoManager)
-		if slices.ContainsFunc(waves[wave], func(object *unstructured.Unstructured) bool { return object.GetKind() == "Job" }) {
+	for _, wave := range inWaves(j.objectsOf(manifests)) {
+		argoSync{}.apply(j, wave)
+		if slices.ContainsFunc(wave, func(object *unstructured.Unstructured) bool { return object.GetKind() == "Job" }) {
 			return
 		}
 	}
@@ -144,6 +134,48 @@ func releaseAfterMigration(j *journey) {
 	}
 }
 
+// holdLaterWave releases an image that cannot be pulled, together with a Job in a later wave.
+func holdLaterWave(j *journey) {
+	manifests := shopWith("", "")
+	e := deployShop(j, withArgoCD, manifests)
+	argo := e.tool.argo
+
+	j.t.Log("before the move")
+	argo.expectFailedReleaseToHoldJob(j, manifests)
+	e.deploy(manifests)
+	e.expectSamePods(2)
+
+	j.t.Log("after a move that has skipped its first step")
+	e.Expect(e.importLive()).To(And(ContainSubstring("reports a failed release as Healthy"), ContainSubstring(setUpPage)))
+	application := e.read("app.yaml")
+	e.release(application)
+	e.Expect(argo.sync(j, j.withFailingImage(application)+laterJob)).To(Succeed())
+	e.Expect(e.uids("jobs")).To(HaveLen(1))
+	e.kubectl("delete", "jobs", "--all")
+	e.release(application)
+
+	j.t.Log("after that step")
+	e.setUpArgoCDAsIn(adoptPage, underATool)
+	argo.expectFailedReleaseToHoldJob(j, application)
+	e.Expect(argo.sync(j, strings.Replace(application, "shop:1", "shop:2", 1)+laterJob)).To(Succeed())
+	e.Expect(e.deployment().Status).To(And(HaveField("UpdatedReplicas", BeEquivalentTo(2)), HaveField("Replicas", BeEquivalentTo(2))))
+	e.Expect(e.uids("jobs")).To(HaveLen(1))
+}
+
+// importWithHelmsKeepAnnotation imports a Deployment that Helm had released before Argo CD took over.
+func importWithHelmsKeepAnnotation(j *journey) {
+	const warning = `Argo CD reads the annotation "helm.sh/resource-policy: keep" of `
+	manifests := shopWith("annotations: {meta.helm.sh/release-name: shop}", "")
+	manifests = strings.Replace(manifests, "metadata: {name: web}", "metadata: {name: web, annotations: {helm.sh/resource-policy: keep}}", 1)
+	e := deployShop(j, withArgoCD, manifests)
+	e.Expect(e.importLive()).To(ContainSubstring(warning + "Service web,"))
+	e.Expect(e.deployment().Annotations).To(HaveKeyWithValue("helm.sh/resource-policy", "keep"))
+
+	e.kubectl("delete", "appl/web")
+	_, messages := e.journey.run("import", "web")
+	e.Expect(messages).To(ContainSubstring(warning + "Service web,"))
+}
+
 func keepShellVariable(j *journey, section string) {
 	const command = `command: [sh, -c, "serve ${PORT:-8080}"]`
 	e := deployShop(j, withPostBuild(map[string]string{"PORT": "1"}), shopWith(section+": {"+substitute+": disabled}", command))
@@ -166,6 +198,7 @@ func moveWithVariables(j *journey) {
 	e := deployShop(j, withPostBuild(variables), manifests)
 	_, messages := e.journey.run("import", "web")
 	e.Expect(messages).To(And(ContainSubstring("postBuild"), ContainSubstring("adopt.md#fluxs-variables")))
+	e.Expect(messages).NotTo(ContainSubstring("health check"))
 
 	convert := e.block(adoptPage, section, "import -f")
 	e.refuses(convert, "replicas")

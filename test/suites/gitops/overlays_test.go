@@ -42,6 +42,11 @@ func (o *overlay) build() string { return o.run("kubectl kustomize prod") }
 // moveOverlays follows the page's steps to the last one. The plugin's suite tests their checks on a larger repository.
 func moveOverlays(overlays []*overlay) {
 	checkout := overlays[0]
+	if checkout.tool.argo != nil {
+		for _, o := range overlays {
+			o.setUpArgoCDAsIn(kustomizePage, "## Steps")
+		}
+	}
 	checkout.run("cp -R . ../old")
 	checkout.run(checkout.block(kustomizePage, "## Steps", "> base/app.yaml"))
 	checkout.replace("base/kustomization.yaml", "[deployment.yaml, service.yaml]", "[app.yaml]\nconfigurations: [kustomize.yaml]")
@@ -62,6 +67,9 @@ func moveOverlays(overlays []*overlay) {
 	}
 
 	checkout.replace("base/app.yaml", "deletionPolicy: Orphan", "deletionPolicy: Delete")
+	if argo := checkout.tool.argo; argo != nil {
+		argo.expectFailedReleaseToHoldJob(checkout.journey, checkout.build())
+	}
 	for _, o := range overlays {
 		o.release(o.build())
 		o.expectSamePods(o.count)
@@ -127,7 +135,9 @@ func (o *overlay) mergeOldFiles() {
 		o.deploy(o.build())
 		return
 	}
-	removeMarks := o.block(kustomizePage, goingBack, "kubectl annotate")
+	// The page refers to the steps for plain manifests.
+	forOverlay := strings.NewReplacer("appl/web", "appl/web-prod", "--namespace shop", "--namespace shop-prod", "web.yaml", "../web-prod.yaml")
+	removeMarks := forOverlay.Replace(o.block(adoptPage, goingBack, "kubectl annotate"))
 	const marks = "--output=jsonpath={.items[*].metadata['labels','annotations']}"
 	marked := o.kubectl("get", "services", marks)
 	o.refusesForNow(removeMarks)
@@ -137,7 +147,7 @@ func (o *overlay) mergeOldFiles() {
 	if o.name == "staging" && o.tool.deployWithoutPruning != nil {
 		o.tool.deployWithoutPruning(o.journey, o.build())
 		o.refusesForNow(removeMarks)
-		o.run(o.block(kustomizePage, goingBack, "kubectl delete"))
+		o.run(forOverlay.Replace(o.block(adoptPage, goingBack, "kubectl delete")))
 	} else {
 		o.deploy(o.build())
 	}

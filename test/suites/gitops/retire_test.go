@@ -10,8 +10,9 @@ import (
 )
 
 const (
-	adoptPage = "deploy/docs/adopt.md"
-	goingBack = "## Going back"
+	adoptPage  = "deploy/docs/adopt.md"
+	goingBack  = "## Going back"
+	underATool = "## Helm, Flux and Argo CD"
 )
 
 // environment is one namespace to which a tool deploys a team's repository.
@@ -83,6 +84,9 @@ func moveManifests(j *journey, by tool) *environment {
 	e := &environment{terminal: j.newTerminal("--namespace shop", "--namespace "+j.namespace), tool: by}
 	e.deploy(strings.Replace(oldManifests, "spec:\n", "spec:\n  replicas: 3\n", 1))
 	e.recordPods(3)
+	if by.argo != nil {
+		e.setUpArgoCDAsIn(adoptPage, underATool)
+	}
 
 	adopt := e.block(adoptPage, "## Adopt a Deployment", "--adopt")
 	e.run(strings.Replace(adopt, "--adopt", "--adopt "+by.importFlag, 1))

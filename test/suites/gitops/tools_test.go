@@ -1,25 +1,22 @@
 package gitops
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/argoproj/gitops-engine/pkg/diff"
-	"github.com/argoproj/gitops-engine/pkg/sync/resource"
 	"github.com/fluxcd/pkg/ssa"
 	"github.com/fluxcd/pkg/ssa/utils"
-	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // tool deploys a team's manifests.
 type tool struct {
 	name string
+	// argo is set for Argo CD.
+	argo *argoSync
 	// importFlag is the flag from the table in "Helm, Flux and Argo CD".
 	importFlag string
 	// deploy releases a commit.
@@ -35,10 +32,11 @@ func (t tool) prunes() bool { return t.syncByHand != nil }
 var (
 	withKubectl = tool{name: "kubectl", deploy: func(j *journey, manifests string) { j.apply(manifests) }}
 	withFlux    = tool{name: "Flux", importFlag: "--field-manager=kustomize-controller", deploy: (*journey).sync, syncByHand: (*journey).sync}
-	withArgoCD  = tool{name: "Argo CD", deploy: argoSync{outOfSyncOnly: true}.run, syncByHand: argoSync{}.run}
+	withArgoCD  = tool{name: "Argo CD", argo: &argoSync{}, deploy: argoSync{outOfSyncOnly: true}.run, syncByHand: argoSync{}.run}
 
 	withArgoCDServerSide = tool{
 		name:       "Argo CD with ServerSideApply",
+		argo:       &argoSync{serverSide: true},
 		importFlag: "--field-manager=" + argoManager,
 		deploy:     argoSync{serverSide: true, outOfSyncOnly: true}.run,
 		syncByHand: argoSync{serverSide: true}.run,
@@ -98,69 +96,4 @@ func (j *journey) sync(manifests string) {
 		Exclusions:        map[string]string{group + "/prune": "disabled"},
 	})).Error().NotTo(HaveOccurred())
 	j.inventory = objects
-}
-
-const (
-	argoManager    = "argocd-controller"
-	argoTrackingID = "argocd.argoproj.io/tracking-id"
-)
-
-// argoSync is a sync of Argo CD that prunes in the background. Argo CD's library compares the objects and reads their sync options.
-// Its package sync needs an older k8s.io/api, so kubectl applies the objects, with the code that the package calls.
-type argoSync struct {
-	// These are the sync options ServerSideApply and ApplyOutOfSyncOnly.
-	serverSide, outOfSyncOnly bool
-	// skipsPruning leaves the objects that have no manifest, as Argo CD does by default.
-	skipsPruning bool
-}
-
-func (s argoSync) run(j *journey, manifests string) {
-	j.t.Helper()
-	source := j.objectsOf(manifests)
-	if !s.skipsPruning {
-		s.prune(j, source)
-	}
-
-	var applied []*unstructured.Unstructured
-	for _, object := range source {
-		j.Expect(unstructured.SetNestedField(object.Object, trackingID(object), "metadata", "annotations", argoTrackingID)).To(Succeed())
-		if !s.outOfSyncOnly || s.isOutOfSync(j, object) {
-			applied = append(applied, object)
-		}
-	}
-	if len(applied) == 0 {
-		return
-	}
-	text, err := utils.ObjectsToYAML(applied)
-	j.Expect(err).NotTo(HaveOccurred())
-	j.apply(text, "--field-manager="+argoManager, fmt.Sprint("--server-side=", s.serverSide), fmt.Sprint("--force-conflicts=", s.serverSide))
-}
-
-// prune deletes the tracked objects that have neither a manifest nor an owner.
-func (argoSync) prune(j *journey, source []*unstructured.Unstructured) {
-	for _, live := range j.objectsOf(j.kubectl("get", adoptedKinds+",configmaps,appl", "--output=json")) {
-		isTracked := live.GetAnnotations()[argoTrackingID] == trackingID(live) && len(live.GetOwnerReferences()) == 0
-		isKept := resource.HasAnnotationOption(live, "argocd.argoproj.io/sync-options", "Prune=false")
-		if isTracked && !isKept && !hasManifest(source, live) {
-			err := j.env.Client.Delete(j.t.Context(), live, client.PropagationPolicy(metav1.DeletePropagationBackground))
-			j.Expect(client.IgnoreNotFound(err)).To(Succeed())
-		}
-	}
-}
-
-func (s argoSync) isOutOfSync(j *journey, manifest *unstructured.Unstructured) bool {
-	live := manifest.DeepCopy()
-	if err := j.env.Client.Get(j.t.Context(), client.ObjectKeyFromObject(manifest), live); err != nil {
-		j.Expect(client.IgnoreNotFound(err)).To(Succeed())
-		return true
-	}
-	difference, err := diff.Diff(manifest.DeepCopy(), live, diff.WithLogr(logr.Discard()),
-		diff.WithServerSideDiff(s.serverSide), diff.WithIgnoreMutationWebhook(false),
-		diff.WithManager(argoManager), diff.WithServerSideDryRunner(dryRunner{j.env}))
-	j.Expect(err).NotTo(HaveOccurred())
-	return difference.Modified
-}
-
-func trackingID(object *unstructured.Unstructured) string {
-	return fmt.Sprintf("shop:%s/%s:%s/%s", object.GroupVersionKind().Group, object.GetKind(), object.GetNamespace(), object.GetName())
 }

@@ -64,7 +64,7 @@ var _ = Describe("Terraform's kubernetes_manifest resource", func() {
 			outcome  OmegaMatcher
 		}{
 			{"protocol: TCP, ", Succeed()},
-			{"", MatchError(ContainSubstring("protocol:TCP"))}, // a limit that deploy/docs/other-tools.md documents
+			{"", MatchError(ContainSubstring("protocol:TCP"))}, // a limit that deploy/docs/adopt-terraform.md documents
 		} {
 			manifest := manifest(`{image: "registry.example/web:1", port: 8080, expose: ClusterIP, resources: {limits: {cpu: 1, memory: 1Gi}}, deployment: {metadata: {labels: {team: a}},
 				spec: {minReadySeconds: 5, template: {spec: {nodeSelector: {disk: fast}, containers: [{name: exporter, image: "registry.example/exporter:1", ports: [{` + c.protocol + `containerPort: 9102}]}]}}}}}`)

@@ -53,7 +53,7 @@ type Block struct {
 // Blocks returns the YAML and console blocks of a section in order, without the indentation of a list item. Its arguments are
 // those of Commands.
 func Blocks(page, heading string) ([]Block, error) {
-	section, err := readSection(page, heading)
+	section, err := Section(page, heading)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func Script(page, heading string) (string, error) {
 
 // Scripts returns all shell blocks of a section, of which there must be at least one. Its arguments are those of Commands.
 func Scripts(page, heading string) ([]string, error) {
-	section, err := readSection(page, heading)
+	section, err := Section(page, heading)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,8 @@ func Scripts(page, heading string) ([]string, error) {
 	return scripts, nil
 }
 
-func readSection(page, heading string) (string, error) {
+// Section returns the text of a section. Its arguments are those of Commands.
+func Section(page, heading string) (string, error) {
 	text, err := os.ReadFile(filepath.Join(root, page))
 	if err != nil {
 		return "", err
