@@ -80,6 +80,7 @@ func (j *journey) configureArgoCDsApplication() {
 func (s argoSync) expectFailedReleaseToHoldJob(j *journey, manifests string) {
 	j.t.Helper()
 	j.Expect(s.sync(j, j.withFailingImage(manifests)+laterJob)).To(MatchError(MatchRegexp(`web\S* is Degraded`)))
+	j.Expect(j.kubectl("get", "deployments", "--output=jsonpath={..conditions[*].reason}")).To(ContainSubstring("ProgressDeadlineExceeded"))
 	j.Expect(j.uids("jobs")).To(BeEmpty())
 }
 

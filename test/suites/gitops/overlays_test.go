@@ -135,9 +135,7 @@ func (o *overlay) mergeOldFiles() {
 		o.deploy(o.build())
 		return
 	}
-	// The page refers to the steps for plain manifests.
-	forOverlay := strings.NewReplacer("appl/web", "appl/web-prod", "--namespace shop", "--namespace shop-prod", "web.yaml", "../web-prod.yaml")
-	removeMarks := forOverlay.Replace(o.block(adoptPage, goingBack, "kubectl annotate"))
+	removeMarks := o.block(kustomizePage, goingBack, "kubectl annotate")
 	const marks = "--output=jsonpath={.items[*].metadata['labels','annotations']}"
 	marked := o.kubectl("get", "services", marks)
 	o.refusesForNow(removeMarks)
@@ -147,6 +145,7 @@ func (o *overlay) mergeOldFiles() {
 	if o.name == "staging" && o.tool.deployWithoutPruning != nil {
 		o.tool.deployWithoutPruning(o.journey, o.build())
 		o.refusesForNow(removeMarks)
+		forOverlay := strings.NewReplacer("appl/web", "appl/web-prod", "--namespace shop", "--namespace shop-prod")
 		o.run(forOverlay.Replace(o.block(adoptPage, goingBack, "kubectl delete")))
 	} else {
 		o.deploy(o.build())
