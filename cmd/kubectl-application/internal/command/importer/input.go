@@ -92,10 +92,14 @@ func (o *options) checkObject(object manifest.Object) error {
 	return nil
 }
 
-// checkMetadata rejects a label or annotation that is not a string, because the object's getters then return none of them.
+// checkMetadata rejects labels or annotations that are not a map of strings, because the object's getters then return none of them.
 func checkMetadata(object manifest.Object) error {
 	for _, field := range []string{"labels", "annotations"} {
-		entries, _, _ := unstructured.NestedMap(object.Object, "metadata", field) // an empty template renders as null
+		value, _, _ := unstructured.NestedFieldNoCopy(object.Object, "metadata", field)
+		entries, isMap := value.(map[string]any)
+		if !isMap && value != nil { // an empty template renders as null
+			return fmt.Errorf(`%s: %s: metadata.%s is not a map: write each entry as "key: value", without a leading "-"`, object.Origin, object, field)
+		}
 		for _, key := range slices.Sorted(maps.Keys(entries)) {
 			if _, isString := entries[key].(string); !isString && entries[key] != nil {
 				return fmt.Errorf("%s: %s: the value of %s in metadata.%s is not a string: put it in quotes", object.Origin, object, printable.Text(key), field)

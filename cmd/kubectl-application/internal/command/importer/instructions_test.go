@@ -134,6 +134,27 @@ func TestHealthCheckIsAdvisedOnceIfTheInputHasATraceOfArgoCD(t *testing.T) {
 	}
 }
 
+func TestLabelsOrAnnotationsThatAreNoMapAreRejectedInsteadOfDropped(t *testing.T) {
+	const input = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, %s},
+  spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}, %s}, spec: {containers: [{name: app, image: a}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web, %s}, spec: {selector: {a: b}, ports: [{port: 80}]}}`
+	for _, c := range []struct{ name, deployment, pods, service, want string }{
+		{name: "labels as a list of maps", deployment: "labels: [{team: a}]", want: "metadata.labels is not a map"},
+		{name: "annotations as a list of strings", deployment: "annotations: [team=a]", want: "metadata.annotations is not a map"},
+		{name: "labels as a string", deployment: "labels: team=a", want: "metadata.labels is not a map"},
+		{name: "an empty list", deployment: "labels: []", want: "metadata.labels is not a map"},
+		{name: "a list in the Service", service: "annotations: [{team: a}]", want: "metadata.annotations is not a map"},
+		{name: "a list in the pods", pods: "annotations: [{team: a}]", want: "annotations"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			_, _, err := run(t, fmt.Sprintf(input, c.deployment, c.pods, c.service), "--filename=-")
+			expectError(t, err, c.want)
+		})
+	}
+	mustRun(t, fmt.Sprintf(input, "labels: null", "", "annotations: {}"), "--filename=-")
+}
+
 func TestAnUnquotedWaveIsRejectedInsteadOfDroppingAllAnnotations(t *testing.T) {
 	const input = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {team: , argocd.argoproj.io/sync-wave: %s}},
   spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}`
