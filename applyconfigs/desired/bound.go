@@ -33,6 +33,7 @@ func validateSpec(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 			})
 		}
 	}
+	checkImages(spec, problems)
 	if spec.Resources == nil {
 		return problems
 	}

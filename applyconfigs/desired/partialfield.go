@@ -96,6 +96,7 @@ func (f *partialField) merge(types apimanagedfields.TypeConverter, app *v1alpha1
 		overlap = overlap.Difference(emptyVariables(app))
 		dropEmptyValuesBesideSources(app, child)
 		dropEmptyGRPCServices(app, child)
+		checkPartialImages(object, problems)
 	}
 
 	// Reject the fields that are reserved, that a short field sets too, or that would have no effect.

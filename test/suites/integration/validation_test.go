@@ -180,11 +180,12 @@ var _ = Describe("An Application", suite.Core, func() {
 			"spec.selector.matchLabels in body should have at least 1 properties", "spec.selector.matchLabels: Too few")
 	})
 
-	It("is rejected when its image is missing, empty or padded with white space", func(ctx SpecContext) {
+	It("is rejected when its image is missing, empty, padded with white space, or has an empty tag", func(ctx SpecContext) {
 		expectRejected(ctx, web, "{replicas: 1}", "spec.image: Required value")
 		expectRejected(ctx, web, `{image: ""}`, "spec.image in body should be at least 1 chars long", "spec.image: Too short")
 		expectRejected(ctx, web, `{image: " registry.example/web:1"}`, badImage)
 		expectRejected(ctx, web, `{image: "registry.example/web:1 "}`, badImage)
+		expectRejected(ctx, web, `{image: "registry.example/web:"}`, "spec.image has an empty tag or digest: write one, or set the variable that should supply it")
 	})
 
 	It("is rejected on creation and on update when two variables have the same name", func(ctx SpecContext) {

@@ -149,6 +149,18 @@ func TestInvalidInputIsExplained(t *testing.T) {
 	}
 }
 
+func TestImageWithAnEmptyTagIsRefused(t *testing.T) {
+	for spec, want := range map[string]string{
+		`{image: "shop:"}`: "spec.image has an empty tag or digest",
+		`{image: "shop:1", initContainers: [{name: migrate, image: "shop@"}]}`: `spec.initContainers[name="migrate"].image: its tag or digest is empty`,
+	} {
+		_, _, err := run(t, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web}, spec: "+spec+"}", "--filename=-")
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", spec, err, want)
+		}
+	}
+}
+
 // run runs the command without any cluster.
 func run(t *testing.T, input string, args ...string) (stdout, stderr string, err error) {
 	t.Helper()

@@ -1,0 +1,67 @@
+package desired
+
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/partial"
+)
+
+// An unset variable in a pipeline leaves an image such as "shop:". The API server accepts it in a Deployment, whose pods then
+// never start. The CRD rejects such a spec.image, and this file checks the other images.
+
+// hasEmptyTag checks only the last character, because an admission policy can rewrite an image that is no valid reference.
+func hasEmptyTag(image string) bool {
+	return strings.HasSuffix(image, ":") || strings.HasSuffix(image, "@")
+}
+
+// emptyTagAt returns the problem for a field of the named item of a list.
+func emptyTagAt(list, name, field string) partial.Problem {
+	item := partial.PathString(fieldpath.MakePathOrDie(fieldpath.KeyByFields("name", name)))
+	return partial.Problem{
+		Path:    list + item + "." + field,
+		Message: "its tag or digest is empty: write one, or set the variable that should supply it",
+	}
+}
+
+// checkImages reports the empty tags in the short fields.
+func checkImages(spec *v1alpha1.ApplicationSpec, problems *partial.InvalidError) {
+	for i := range spec.InitContainers {
+		if c := &spec.InitContainers[i]; hasEmptyTag(c.Image) {
+			problems.Add(emptyTagAt("spec.initContainers", c.Name, "image"))
+		}
+	}
+	for i := range spec.Volumes {
+		if volume := &spec.Volumes[i]; volume.Image != nil && hasEmptyTag(volume.Image.Reference) {
+			problems.Add(emptyTagAt("spec.volumes", volume.Name, "image.reference"))
+		}
+	}
+}
+
+// imageFields are the lists of a pod's spec whose items can have an image, with the path of that image in an item.
+var imageFields = []struct {
+	list  string
+	image []string
+}{
+	{list: "containers", image: []string{"image"}},
+	{list: "initContainers", image: []string{"image"}},
+	{list: "volumes", image: []string{"image", "reference"}},
+}
+
+// checkPartialImages reports the empty tags in spec.deployment.
+func checkPartialImages(deployment *partial.Object, problems *partial.InvalidError) {
+	for _, f := range imageFields {
+		list := fieldpath.MakePathOrDie("spec", "template", "spec", f.list)
+		items, _ := deployment.Value(list).([]any)
+		for _, item := range items {
+			fields, _ := item.(map[string]any)
+			if image, _, _ := unstructured.NestedString(fields, f.image...); hasEmptyTag(image) {
+				name, _ := fields["name"].(string)
+				problems.Add(emptyTagAt(deploymentField+list.String(), name, strings.Join(f.image, ".")))
+			}
+		}
+	}
+}
