@@ -88,6 +88,46 @@ var _ = It("A downgrade to v0.1.0-alpha.13 keeps a held-back Service on its pods
 	run(`await service/blocked '.spec.ports[0].targetPort' 9090`)
 })
 
+var _ = It("A downgrade to v0.1.0-alpha.24 keeps the pods of a count that no manager owns", func(ctx SpecContext) {
+	start(ctx, harness.Options{Controllers: true})
+	Expect(env.StartOperator(ctx)).To(Succeed())
+	t := newTerminal(ctx, nil)
+	run := func(script string) string { return t.expect(ctx, command{script: script}) }
+	specs := map[string]specFields{
+		"healthy": {"replicas": encode(2)},
+		"owned":   {"replicas": encode(2)},
+		"blocked": {"replicas": encode(2)},
+		"yielded": {"replicas": encode(2), "conflictPolicy": encode("Yield")},
+	}
+	for name, spec := range specs {
+		Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, name, spec.withImage("web:1")))).To(Succeed())
+	}
+	eventuallyAll(ctx, "every Application should be ready", (*workload).isReady)
+	run("kubectl scale deployment/blocked deployment/yielded --replicas=0")
+	run("await appl/blocked .status.conflictCount 1 && await appl/yielded .status.conflictCount 1")
+	run("kubectl scale deployment/blocked deployment/yielded deployment/owned --replicas=6")
+	run("await appl/owned .status.conflictCount 1")
+
+	list := documentedCommands("Going back to v0.1.0-alpha.24")[0]
+	Expect(run(list)).To(Equal(t.namespace + " blocked\n" + t.namespace + " yielded\n"))
+	for _, name := range []string{"blocked", "yielded"} {
+		specs[name]["replicas"] = encode(6)
+		Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, name, specs[name].withImage("web:1")))).To(Succeed())
+	}
+	Eventually(run).WithArguments(list).Should(BeEmpty())
+
+	Expect(env.StopOperator()).To(Succeed())
+	if older := os.Getenv(envOlderOperator); older != "" {
+		env.UseBinary(older)
+	}
+	Expect(env.StartOperator(ctx)).To(Succeed())
+	for _, name := range []string{"blocked", "yielded"} {
+		Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, name, specs[name].withImage("web:2")))).To(Succeed())
+		run("await deployment/" + name + " '.spec.template.spec.containers[0].image' web:2")
+		Expect(run("kubectl get deployment/" + name + " --output=jsonpath={.spec.replicas}")).To(Equal("6"))
+	}
+})
+
 // documentedDeletion returns the command with which the steps for a downgrade delete an Application.
 func documentedDeletion() string {
 	GinkgoHelper()
