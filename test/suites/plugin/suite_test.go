@@ -75,6 +75,9 @@ func startEnvironment(ctx context.Context, controllers bool) {
 	Expect(err).NotTo(HaveOccurred())
 	environments[controllers] = started
 	Expect(started.StartOperator(ctx)).To(Succeed())
+
+	// The API server publishes the schema of a new CRD some time after it serves the kind, and some commands read that schema.
+	Eventually(ctx, func() (string, error) { return started.Kubectl(ctx, "explain", "appl.spec.image") }).Should(ContainSubstring("image"))
 }
 
 // stopEnvironments stops the operators, which must shut down gracefully, and the control planes.
