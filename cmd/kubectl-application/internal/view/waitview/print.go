@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/wait"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
@@ -162,8 +163,15 @@ func (p *Progress) Next(target shell.Target, v wait.Verdict) {
 	if v.Next == nil {
 		v.Next = []string{"application", "status", p.Name}
 	}
+	if v.AdvisesRestart {
+		p.command(reported.IfCauseIsOutside+", replace the pods", target.Kubectl(reported.Restart(p.Name)...))
+	}
+	p.command("Next, "+cmp.Or(v.Why, "run"), target.Kubectl(v.Next...))
+}
+
+func (p *Progress) command(purpose, command string) {
 	if p.isScreen {
 		p.ErrOut.Blank()
 	}
-	p.ErrOut.Command("Next, "+cmp.Or(v.Why, "run"), target.Kubectl(v.Next...))
+	p.ErrOut.Command(purpose, command)
 }

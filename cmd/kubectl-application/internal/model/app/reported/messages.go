@@ -57,6 +57,18 @@ func WithoutCommand(message string) string {
 	return message
 }
 
+// IfCauseIsOutside is the condition under which the operator advises a restart of the Deployment, after its progress deadline.
+const IfCauseIsOutside = "If you have corrected a cause outside the spec, such as a ConfigMap"
+
+// CutRestart removes that advice from the end of a message, so that its command can stand on a line of its own.
+func CutRestart(message string) (rest string, advisesRestart bool) {
+	rest, _, advisesRestart = strings.Cut(message, ". "+IfCauseIsOutside)
+	return rest, advisesRestart
+}
+
+// Restart returns the kubectl arguments of that command.
+func Restart(name string) []string { return []string{"rollout", "restart", "deployment/" + name} }
+
 // WithLiveProgress corrects the message that the operator writes right after its apply. The next message follows up to ten
 // seconds later, and the Deployment controller has usually started the rollout by then.
 func WithLiveProgress(message string, deployment *appsv1.Deployment) string {

@@ -25,7 +25,7 @@ type Screen struct {
 	OnlyOldPodsServe bool
 	// Explanations are the operator's messages that say more than the pods and the conflicts do.
 	Explanations []string
-	// OnRollout and OnService are two of the Explanations, or empty.
+	// OnRollout and OnService are two of the Explanations, or empty. Only OnRollout has the sentence with the command Restart.
 	OnRollout, OnService string
 	Cautions             []conflicts.Caution
 	// NotableWarnings are the warnings that say more than the Cautions do.
@@ -34,6 +34,8 @@ type Screen struct {
 	Logs string
 	// Rollback is the command that ends a failed release, unless it is the next command anyway.
 	Rollback string
+	// Restart is the command that starts a new rollout once a cause outside the spec is corrected.
+	Restart string
 	// NotableEvents are the latest Events that are not about a state that the report would show itself.
 	NotableEvents []Event
 }
@@ -49,7 +51,11 @@ func (d *diagnosis) screen(target shell.Target, s *snapshot.State, next *Next) S
 		Logs:             logsCommand(target, s, next),
 		Rollback:         d.rollbackCommand(target, s, next),
 	}
-	screen.Explanations = d.explanations(s, screen.OnRollout, screen.OnService)
+	onRollout, advisesRestart := reported.CutRestart(screen.OnRollout)
+	if advisesRestart {
+		screen.Restart = target.Kubectl(reported.Restart(s.App.Name)...)
+	}
+	screen.Explanations = d.explanations(s, onRollout, screen.OnService)
 	if ready := reported.CurrentCondition(s.App, v1alpha1.ConditionReady); ready != nil && d.sync.isInSync {
 		screen.VerdictSince = &ready.LastTransitionTime
 	}

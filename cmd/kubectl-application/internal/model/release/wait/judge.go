@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
@@ -175,11 +174,12 @@ func immediateFailure(r Release, o observation) Verdict {
 		return fail(fmt.Sprintf("%s: the image of Deployment %s is owned by %s", v1alpha1.ReasonFieldConflict, app.Name, o.imageOwners), resolve...)
 	case o.imageOwners != "" && !r.AllowYielded:
 		return fail(fmt.Sprintf("the image is yielded to %s, so Deployment %s %s (--allow-yielded accepts that)", o.imageOwners, app.Name, liveImage(o)),
-			"application", "take", app.Name, "--field="+desired.ImagePath(app).String())
+			resolve...)
 	case o.deployment != nil && podhealth.RolloutOf(o.deployment).Paused:
 		return judgePause(o)
 	case isStalled && !deadlinePredatesGeneration(o):
-		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + stalled.Message, isCausedByPods: true}
+		message, advisesRestart := reported.CutRestart(stalled.Message)
+		return Verdict{Outcome: Failed, Message: stalled.Reason + ": " + message, AdvisesRestart: advisesRestart, isCausedByPods: true}
 	}
 	return Verdict{}
 }

@@ -118,7 +118,7 @@ func TestRolloutIsJudgedPendingSucceededOrFailed(t *testing.T) {
 		"conflict that was just resolved":    {changes: []change{conflict, func(o *observation) { o.statusOutdated = true }}, text: "update the status"},
 		"conflict that is not reported yet":  {changes: []change{hotfix}, allowYielded: true, want: Failed, text: "owned by kubectl-set"},
 		"name taken":                         {changes: []change{stalled(v1alpha1.ReasonResourceExists)}, want: Failed, text: "ResourceExists"},
-		"yielded image":                      {changes: []change{hotfix, yield}, want: Failed, text: "application take web"},
+		"yielded image":                      {changes: []change{hotfix, yield}, want: Failed, text: "application resolve web"},
 		"yielded image, allowed":             {changes: []change{hotfix, yield}, allowYielded: true, want: Succeeded, text: "yielded to kubectl-set"},
 		"superseded":                         {changes: []change{func(o *observation) { o.app.Spec.Image = "a:3" }}, want: Failed, text: "spec.image is a:3"},
 		"deleted":                            {changes: []change{func(o *observation) { o.app = nil }}, want: Failed, text: "deleted"},

@@ -29,6 +29,8 @@ type Verdict struct {
 	Next []string
 	// Why is the purpose of Next. It is set only if the command alone does not show the whole step.
 	Why string
+	// AdvisesRestart is set if a restart of the Deployment ends the failure once a cause outside the spec is corrected.
+	AdvisesRestart bool
 	// Due, if set, is when a pending verdict changes even if the cluster does not.
 	Due time.Time
 	// HasNoPods is set if the release has ended at zero replicas.
