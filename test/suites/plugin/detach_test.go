@@ -209,7 +209,7 @@ var _ = It("The advice on a route names pathPrefix and detaching only for a hotf
 	By("changing a hostname")
 	mustKubectl(ctx, "patch", "httproute/web", "--type=merge", "--patch=spec: {hostnames: [b.example]}")
 	awaitConflicts(ctx)
-	Expect(syncedMessage(ctx)).To(And(ContainSubstring("Put a good value"), Not(ContainSubstring("pathPrefix"))))
+	Expect(syncedMessage(ctx)).To(And(ContainSubstring("choose a value that works"), Not(ContainSubstring("pathPrefix"))))
 	Expect(pluginWithInput(ctx, "s\n", "resolve", "web").stderr).To(And(ContainSubstring("[k/t/s]"), Not(ContainSubstring("pathPrefix"))))
 	givenSynced(ctx, "{image: a:1, "+routed("hostnames: [b.example]")+"}")
 
@@ -217,7 +217,7 @@ var _ = It("The advice on a route names pathPrefix and detaching only for a hotf
 	mustKubectl(ctx, "patch", "httproute/web", "--type=json", "--patch=[{op: add, path: /spec/rules/0/matches/0/path/value, value: /cart}]")
 	awaitConflicts(ctx)
 	Expect(syncedMessage(ctx)).To(And(ContainSubstring("spec.route.pathPrefix"), ContainSubstring("ownerReferences")))
-	Expect(syncedMessage(ctx)).NotTo(ContainSubstring("Put a good value"))
+	Expect(syncedMessage(ctx)).NotTo(ContainSubstring("choose a value that works"))
 	Expect(plugin(ctx, "conflicts", "web").stdout).To(nameBothWays)
 	Expect(plugin(ctx, "keep", "web", "--all", "--yes").stdout).To(nameBothWays)
 	Expect(pluginWithInput(ctx, "s\n", "resolve", "web").stderr).To(And(nameBothWays, ContainSubstring("Take or skip?")))

@@ -122,7 +122,7 @@ func (p *personOnCall) advice(ctx context.Context) string {
 	if text, command, found := strings.Cut(status.Message, " run kubectl application resolve"); found {
 		isOnlyScaled := len(status.Conflicts) == 1 && status.Conflicts[0].Field == ".spec.replicas"
 		if !isOnlyScaled {
-			p.Expect(text).To(MatchRegexp(`To d(iscard|eploy) |If it is good, |Otherwise, |Put a good value `), "the status advises only to discard the file's values")
+			p.Expect(text).To(MatchRegexp(`To d(iscard|eploy) |If it is good, |Otherwise, |choose a value that works`), "the status advises only to discard the file's values")
 		}
 		return "kubectl application resolve" + command
 	}

@@ -52,6 +52,8 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:3", conflictPolicy: Yield}`)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(`the image is yielded, because it is owned by "kubectl-set"`))
+		waited := plugin(ctx, "wait", "web", "--timeout=0")
+		Expect(commandsIn(waited.stderr)).To(ConsistOf(HavePrefix("kubectl application resolve web")), "either image can be the bad one")
 		Expect(pasteWithInput(ctx, commandsIn(succeeds(ctx, "status", "web"))[0], "t\n").code).To(BeZero())
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 	})

@@ -47,7 +47,7 @@ func (h typicalHotfix) release(ctx context.Context, app string, isSecond bool) {
 var _ = It("The messages on typical hotfixes are short, warn before the remedy, and fit into an Event", withControllers, func(ctx SpecContext) {
 	const (
 		undo   = "rollout undo NAME"
-		remedy = "value into both the Deployment and the Application's manifest or Helm values"
+		remedy = "To end the conflict, choose a value that works. Put it into both the Deployment and the Application's manifest or Helm values"
 		absorb = "hotfixPolicy: Absorb"
 	)
 	afterUndo := []string{"image, which is", "deploys env NEW_CHECKOUT", "on purpose", "release is bad", "Otherwise", absorb}
@@ -55,7 +55,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 		{name: "a scale", command: "scale NAME --replicas=5", want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
 		{name: "a scale under Absorb", command: "scale NAME --replicas=5", more: absorb, want: []string{"which is 5", remedy}},
 		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", want: []string{"api:2.1.1", "api:2.1.0", remedy, absorb}},
-		{name: "a scale to zero", command: "scale NAME --replicas=0", want: []string{"api:2.1.0 again", "replicas: 0", absorb, "a scaler"}},
+		{name: "a scale to zero", command: "scale NAME --replicas=0", want: []string{"api:2.1.0 again", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
 		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", want: []string{"env LOG_LEVEL", "env SKIP_AUTH", remedy, absorb}},
 		{name: "a failing image", command: "set image NAME app=" + unpullableImage, want: []string{"which is", "cannot pull", remedy, absorb}},
 		{name: "an undo", command: undo, want: afterUndo},
@@ -90,7 +90,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 		lengths = append(lengths, length)
 	}
 	slices.Sort(lengths)
-	Expect(lengths[len(lengths)/2]).To(BeNumerically("<=", 500), "the median of %v", lengths)
+	Expect(lengths[len(lengths)/2]).To(BeNumerically("<=", 550), "the median of %v", lengths)
 
 	events := &eventsv1.EventList{}
 	Expect(env.Client.List(ctx, events, client.InNamespace(namespace))).To(Succeed())

@@ -50,7 +50,7 @@ const twoOwners = `…
 
 // conflictMessage begins the README's message, after a user has scaled the Deployment.
 const conflictMessage = `Releases are blocked: in Deployment web, "kubectl" owns replicas, which is 5 (the Application has 3). ` +
-	"Put a good value into both the Deployment and the Application's manifest or Helm values, and deploy that."
+	"To end the conflict, choose a value that works. Put it into both the Deployment and the Application's manifest or Helm values, and deploy that."
 
 // The commands of the README's tour. The demo checks their effects, and `make run` prints them.
 var (
