@@ -13,8 +13,9 @@ import (
 // An unset variable in a pipeline leaves an image such as "shop:". The API server accepts it in a Deployment, whose pods then
 // never start. The CRD rejects such a spec.image, and this file checks the other images.
 
-// hasEmptyTag checks only the last character, because an admission policy can rewrite an image that is no valid reference.
-func hasEmptyTag(image string) bool {
+// HasEmptyTag reports whether an image has an empty tag or digest. It checks only the last character, because an admission
+// policy can rewrite an image that is no valid reference.
+func HasEmptyTag(image string) bool {
 	return strings.HasSuffix(image, ":") || strings.HasSuffix(image, "@")
 }
 
@@ -30,12 +31,12 @@ func emptyTagAt(list, name, field string) partial.Problem {
 // checkImages reports the empty tags in the short fields.
 func checkImages(spec *v1alpha1.ApplicationSpec, problems *partial.InvalidError) {
 	for i := range spec.InitContainers {
-		if c := &spec.InitContainers[i]; hasEmptyTag(c.Image) {
+		if c := &spec.InitContainers[i]; HasEmptyTag(c.Image) {
 			problems.Add(emptyTagAt("spec.initContainers", c.Name, "image"))
 		}
 	}
 	for i := range spec.Volumes {
-		if volume := &spec.Volumes[i]; volume.Image != nil && hasEmptyTag(volume.Image.Reference) {
+		if volume := &spec.Volumes[i]; volume.Image != nil && HasEmptyTag(volume.Image.Reference) {
 			problems.Add(emptyTagAt("spec.volumes", volume.Name, "image.reference"))
 		}
 	}
@@ -58,7 +59,7 @@ func checkPartialImages(deployment *partial.Object, problems *partial.InvalidErr
 		items, _ := deployment.Value(list).([]any)
 		for _, item := range items {
 			fields, _ := item.(map[string]any)
-			if image, _, _ := unstructured.NestedString(fields, f.image...); hasEmptyTag(image) {
+			if image, _, _ := unstructured.NestedString(fields, f.image...); HasEmptyTag(image) {
 				name, _ := fields["name"].(string)
 				problems.Add(emptyTagAt(deploymentField+list.String(), name, strings.Join(f.image, ".")))
 			}

@@ -155,6 +155,16 @@ func TestLabelsOrAnnotationsThatAreNoMapAreRejectedInsteadOfDropped(t *testing.T
 	mustRun(t, fmt.Sprintf(input, "labels: null", "", "annotations: {}"), "--filename=-")
 }
 
+func TestAnEmptyTagIsRejectedBeforeTheApply(t *testing.T) {
+	const input = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {a: b}},
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: "%s"}, {name: proxy, image: "%s"}]}}}}`
+	for _, images := range [][2]string{{"shop:", "proxy:1"}, {"shop@", "proxy:1"}, {"shop:1", "proxy:"}} {
+		_, _, err := run(t, fmt.Sprintf(input, images[0], images[1]), "--filename=-")
+		expectError(t, err, "tag or digest is empty")
+	}
+	mustRun(t, fmt.Sprintf(input, "registry.example:5000/shop", "proxy:1"), "--filename=-")
+}
+
 func TestAnUnquotedWaveIsRejectedInsteadOfDroppingAllAnnotations(t *testing.T) {
 	const input = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {team: , argocd.argoproj.io/sync-wave: %s}},
   spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: app, image: a}]}}}}`
