@@ -54,7 +54,9 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(`the image is yielded, because it is owned by "kubectl-set"`))
 		waited := plugin(ctx, "wait", "web", "--timeout=0")
 		Expect(commandsIn(waited.stderr)).To(ConsistOf(HavePrefix("kubectl application resolve web")), "either image can be the bad one")
-		Expect(pasteWithInput(ctx, commandsIn(succeeds(ctx, "status", "web"))[0], "t\n").code).To(BeZero())
+		resolved := pasteWithInput(ctx, commandsIn(succeeds(ctx, "status", "web"))[0], "t\n")
+		Expect(resolved.code).To(BeZero())
+		Expect(resolved.stdout + resolved.stderr).To(ContainSubstring("If the Application's release is bad"))
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 	})
 

@@ -9,8 +9,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/wait"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )

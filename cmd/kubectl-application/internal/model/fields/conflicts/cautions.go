@@ -7,6 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
@@ -50,6 +51,7 @@ func Cautions(target shell.Target, s *snapshot.State, found []Conflict, shown ..
 		cautions = append(cautions, Caution{Text: "The Application is also paused, so nothing is deployed until you resume it."})
 	}
 	cautions = append(cautions, heldBackCautions(target, s, ofChildren)...)
+	cautions = append(cautions, yieldedImageCautions(s, ofChildren)...)
 	cautions = append(cautions, cautionsAtZero(s, ofChildren)...)
 	if slices.ContainsFunc(ofChildren, isUnownedCount) {
 		cautions = append(cautions, Caution{Text: "If a scaler sets the count, remove replicas from your manifest instead."})
@@ -100,6 +102,21 @@ func heldBackCaution(target shell.Target, s *snapshot.State, settings string) Ca
 		return Caution{Text: warning + " If they come from a bad release, apply the whole previous manifest instead."}
 	}
 	return Caution{Text: warning + " If they come from a bad release, roll it back instead", Command: target.Kubectl("application", "rollback", s.App.Name)}
+}
+
+// yieldedImageCautions is for the state after kubectl rollout undo under Yield: the operator has restored every setting of the
+// undone release except its image. A stopped release has its own remedy.
+func yieldedImageCautions(s *snapshot.State, found []Conflict) []Caution {
+	isHotfixOfImage := func(c Conflict) bool { return c.Path.Equals(desired.ImagePath(s.App)) && isHotfixOfPods(c) }
+	if s.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || !slices.ContainsFunc(found, isHotfixOfImage) || slices.ContainsFunc(found, isAtZero) {
+		return nil
+	}
+	remedy := "apply the whole previous manifest with hotfixPolicy: Absorb instead."
+	if deploytools.GitOps(s.App) != nil {
+		remedy = "revert all of it in Git, and set hotfixPolicy: Absorb."
+	}
+	return []Caution{{Text: "If the Application's release is bad, " + remedy +
+		" The command take deploys that release's image, and keep leaves its other settings in place."}}
 }
 
 // cautionsAtZero warns that ending a conflict on zero replicas starts pods, which somebody may have stopped for a reason.

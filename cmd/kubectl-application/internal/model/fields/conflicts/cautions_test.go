@@ -30,10 +30,21 @@ func TestCautionsFollowTheSituation(t *testing.T) {
 		// want has a part of each caution, in which "|" separates the text from the command.
 		want []string
 	}{
-		"an ordinary hotfix":                {spec: "image: ours", hasHotfix: true},
-		"a pause":                           {spec: "image: ours, paused: true", hasHotfix: true, want: []string{"also paused"}},
-		"a held-back command":               {spec: "image: ours, command: [new]", hasHotfix: true, want: []string{"kubectl application rollback web", "].command."}},
-		"a command that Yield lets through": {spec: "image: ours, command: [new], conflictPolicy: Yield", hasHotfix: true},
+		"an ordinary hotfix":  {spec: "image: ours", hasHotfix: true},
+		"a pause":             {spec: "image: ours, paused: true", hasHotfix: true, want: []string{"also paused"}},
+		"a held-back command": {spec: "image: ours, command: [new]", hasHotfix: true, want: []string{"kubectl application rollback web", "].command."}},
+		"a command that Yield lets through": {
+			spec: "image: ours, command: [new], conflictPolicy: Yield", hasHotfix: true,
+			want: []string{"apply the whole previous manifest with hotfixPolicy: Absorb"},
+		},
+		"a yielded image under Flux": {
+			spec: "image: ours, conflictPolicy: Yield", hasHotfix: true, isUnderFlux: true,
+			want: []string{"only in Git", "revert all of it in Git"},
+		},
+		"a yielded image at zero": {
+			spec: "image: ours, conflictPolicy: Yield", hasHotfix: true, isStopped: true,
+			want: []string{"apply a good one", "The other conflicts"},
+		},
 		"a held-back command under Flux": {
 			spec: "image: ours, command: [new]", hasHotfix: true, isUnderFlux: true,
 			want: []string{"only in Git", "revert it in Git", "].command."},
