@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -33,13 +34,18 @@ type resyncingOperator struct {
 	proxy *faultproxy.Proxy
 }
 
+func newGomega(tb testing.TB) *WithT {
+	g := NewWithT(tb)
+	g.SetDefaultEventuallyTimeout(harness.Timeout)
+	g.SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
+	return g
+}
+
 func startResyncing(tb testing.TB, period time.Duration) resyncingOperator {
 	if testing.Short() {
 		tb.Skip("needs an API server")
 	}
-	g := NewWithT(tb)
-	g.SetDefaultEventuallyTimeout(harness.Timeout)
-	g.SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
+	g := newGomega(tb)
 	if (resyncingOperator{WithT: g}).reconciles() > 0 {
 		tb.Skip("a process can register the controller only once")
 	}
@@ -90,6 +96,18 @@ func (o resyncingOperator) create(ctx context.Context, name string, policy v1alp
 	o.awaitReason(ctx, name, v1alpha1.ReasonSynced)
 }
 
+// rollOut reports the pods of a new Application as available. Until then, the operator reconciles it on a timer, to check its pods.
+func (o resyncingOperator) rollOut(ctx context.Context, name string) {
+	const status = `{"status": {"observedGeneration": 1, "replicas": 2, "updatedReplicas": 2, "readyReplicas": 2, "availableReplicas": 2}}`
+	deployment := &appsv1.Deployment{ObjectMeta: named(name)}
+	o.Expect(o.Client.Status().Patch(ctx, deployment, client.RawPatch(types.MergePatchType, []byte(status)))).To(Succeed())
+	o.Eventually(func() (bool, error) {
+		app := &v1alpha1.Application{ObjectMeta: named(name)}
+		err := o.Client.Get(ctx, client.ObjectKeyFromObject(app), app)
+		return meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady), err
+	}).Should(BeTrue())
+}
+
 // awaitReason waits for a reason of the condition Synced.
 func (o resyncingOperator) awaitReason(ctx context.Context, name, reason string) {
 	o.Eventually(func() (*metav1.Condition, error) {
@@ -103,12 +121,19 @@ func named(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name}
 }
 
-func TestResyncSendsNoRequestAtRestAndHealsALostDeletion(t *testing.T) {
-	ctx := t.Context()
+func TestResync(t *testing.T) {
 	o := startResyncing(t, time.Second)
+	o.create(t.Context(), "synced", v1alpha1.ConflictAbort)
+	t.Run("sends no request at rest", o.testRest)
+	t.Run("heals a deletion that no watch has reported", o.testLostDeletion)
+}
+
+func (o resyncingOperator) testRest(t *testing.T) {
+	ctx := t.Context()
+	o.WithT = newGomega(t)
+	defer o.proxy.Clear()
 
 	t.Log("resyncing a synced, a conflicting and a yielding Application")
-	o.create(ctx, "synced", v1alpha1.ConflictAbort)
 	o.create(ctx, "conflicting", v1alpha1.ConflictAbort)
 	o.create(ctx, "yielding", v1alpha1.ConflictYield)
 	for name, reason := range map[string]string{"conflicting": v1alpha1.ReasonFieldConflict, "yielding": v1alpha1.ReasonFieldsYielded} {
@@ -119,15 +144,19 @@ func TestResyncSendsNoRequestAtRestAndHealsALostDeletion(t *testing.T) {
 	atRest := o.proxy.Add(faultproxy.Match{}, faultproxy.Pass())
 	o.awaitReconciles(6)
 	o.Expect(atRest.Requests()).To(BeEmpty())
-	o.proxy.Clear()
+}
+
+func (o resyncingOperator) testLostDeletion(t *testing.T) {
+	ctx := t.Context()
+	o.WithT = newGomega(t)
 
 	t.Log("creating and deleting a Service while its watches are down")
 	informers := faultproxy.Match{Verbs: []string{"list", "watch"}, Resource: "services"}
 	o.proxy.Add(informers, faultproxy.Status(http.StatusInternalServerError))
 	o.proxy.CutOff(informers)
-	reads := o.proxy.Add(faultproxy.Match{Verbs: []string{"get"}, Resource: "services"}, faultproxy.Pass())
 	o.create(ctx, "unwatched", v1alpha1.ConflictAbort)
-	o.Eventually(reads.Hits).Should(BeNumerically(">", 2), "the events of the creation should be handled before the deletion")
+	o.rollOut(ctx, "unwatched")
+	o.create(ctx, "later", v1alpha1.ConflictAbort) // so that the earlier events are handled before the deletion
 	service := &corev1.Service{ObjectMeta: named("unwatched")}
 	o.Expect(o.Client.Delete(ctx, service)).To(Succeed())
 	o.proxy.Clear()

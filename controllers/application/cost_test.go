@@ -141,6 +141,27 @@ func BenchmarkWrites(b *testing.B) {
 	}
 }
 
+// maxReleaseAllocations bounds the allocations of a reconcile that applies a new image. It needs about 3,500, and about 9,600
+// without the planner's shortcuts.
+const maxReleaseAllocations = 5000
+
+func TestReleaseStaysWithinAllocationLimit(t *testing.T) {
+	r, s := appAtRest(t, false)
+	app := s.cached["Application"].(*v1alpha1.Application)
+	allocated := testing.AllocsPerRun(50, func() {
+		s.requests = nil
+		app.Generation++
+		app.Spec.Image = fmt.Sprint("registry.example/web:", app.Generation)
+		if err := reconcileWeb(t, r); err != nil {
+			t.Fatal(err)
+		}
+	})
+	expectRequests(t, s, "apply Deployment", "apply status")
+	if allocated > maxReleaseAllocations {
+		t.Errorf("got %g allocations, want at most %d", allocated, maxReleaseAllocations)
+	}
+}
+
 // addVariable gives the cached Deployment a variable from kubectl set env.
 func addVariable(s *server) {
 	const variable = `{"f:env":{".":{},"k:{\"name\":\"FIX\"}":{".":{},"f:name":{},"f:value":{}}}}`

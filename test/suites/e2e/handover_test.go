@@ -88,6 +88,7 @@ var _ = Describe("Handing the replica count over when spec.replicas is removed",
 		By("removing replicas from the spec")
 		s.apply(ctx, "web", unscaled)
 		s.expectReady(ctx, "web")
+		Expect(s.deployment(ctx, "web").Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 		Eventually(func() []string { return managersOf(s.deployment(ctx, "web"), "spec", "replicas") }).WithContext(ctx).
 			Should(HaveExactElements(v1alpha1.FieldManagerHandover + " Apply"))
 		now, err := s.pods(ctx, "web")

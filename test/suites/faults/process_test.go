@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -22,6 +23,7 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
 	"mycompany.io/application-operator/test/support/harness"
 )
 
@@ -87,9 +89,20 @@ var _ = Describe("The operator keeps working without a restart", func() {
 	})
 })
 
+var _ = It("An operator that cannot list Deployments since its start still exits with 0 on SIGTERM", func(ctx SpecContext) {
+	Expect(env.StopOperator()).To(Succeed()) // so that each request comes from the new process
+	failures := slices.Repeat([]faultproxy.Fault{faultproxy.Status(http.StatusInternalServerError)}, 100)
+	preflight := []faultproxy.Fault{faultproxy.Pass(), faultproxy.Pass()} // one list and one watch
+	reads := proxy.Add(faultproxy.Match{Verbs: []string{"list", "watch"}, Resource: "deployments"}, faultproxy.InTurn(slices.Concat(preflight, failures)...))
+	process := runInstead(ctx, must(env.KubeconfigOf("proxy", &rest.Config{Host: proxy.URL()})), "")
+	Eventually(reads.Hits).Should(BeNumerically(">", len(preflight)))
+	Expect(process.LogTail()).NotTo(ContainSubstring("Waiting for the API server"), "the preflight check should have passed")
+	Expect(process.Stop()).To(Succeed())
+})
+
 // runInstead replaces the operator, for the rest of the spec, with a process that uses the given kubeconfig.
 // redirection is appended to its shell command line.
-func runInstead(ctx context.Context, kubeconfig, redirection string) {
+func runInstead(ctx context.Context, kubeconfig, redirection string) *cluster.Process {
 	GinkgoHelper()
 	Expect(env.StopOperator()).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) { start(ctx, operatorFlags...) })
@@ -101,6 +114,7 @@ func runInstead(ctx context.Context, kubeconfig, redirection string) {
 	})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(process.Stop)
+	return process
 }
 
 // issueToken writes a new token for the operator's ServiceAccount to a file. The token is valid as long as the returned

@@ -5,28 +5,17 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/go-logr/logr"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/types"
-	"github.com/prometheus/client_golang/prometheus"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/config"
-	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
-	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/decode"
-	"mycompany.io/application-operator/controllers"
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
@@ -64,31 +53,6 @@ func beInvalidAt(field string) types.GomegaMatcher {
 		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonInvalid, ContainSubstring(field)),
 		haveCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonInvalid),
 		haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonInvalid))
-}
-
-// embedController runs the controller in a manager whose scheme has the API's type, as other programs do, until stop is called.
-func embedController(ctx context.Context) (stop func()) {
-	GinkgoHelper()
-	scheme, byObject := runtime.NewScheme(), controllers.CacheByObject()
-	Expect(clientgoscheme.AddToScheme(scheme)).To(Succeed())
-	Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
-	byObject[&v1alpha1.Application{}] = cache.ByObject{Label: labels.SelectorFromSet(labels.Set{"served": "yes"})}
-	namespaces := []string{namespace, "default"}
-	mgr, err := ctrl.NewManager(env.Config(), ctrl.Options{
-		Scheme: scheme, Logger: logr.Discard(), Client: controllers.ClientOptions(), Metrics: metricsserver.Options{BindAddress: "0"},
-		Cache:      cache.Options{ByObject: byObject, DefaultTransform: controllers.StubOversized, DefaultNamespaces: controllers.NamespaceCaches(namespaces)},
-		Controller: config.Controller{SkipNameValidation: new(true)},
-	})
-	Expect(err).NotTo(HaveOccurred())
-	ctrlmetrics.Registry = prometheus.NewRegistry() // a registry takes the controller's metrics only once
-	Expect(controllers.SetupWithManager(mgr, controllers.Options{Namespaces: namespaces})).To(Succeed())
-	running, cancel := context.WithCancel(ctx)
-	stopped := make(chan error, 1)
-	go func() { stopped <- mgr.Start(running) }()
-	return func() {
-		cancel()
-		Expect(<-stopped).NotTo(HaveOccurred())
-	}
 }
 
 // startScopedOperator starts an operator that fills its caches with lists, whereas the suite's operator streams them.
