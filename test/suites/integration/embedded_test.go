@@ -37,6 +37,11 @@ var _ = It("A program that embeds the controller keeps a scale to 0 and then to 
 		eventuallySynced(ctx)
 		count := func() int32 { return *mustGet(ctx, deployment).Spec.Replicas }
 
+		By("waiting for a later Application, so that the watch has delivered the first one's status")
+		const later = `{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: later, labels: {served: "yes"}}, spec: {image: a}}`
+		Expect(env.ApplyYAML(ctx, "author", namespace, later)).To(Succeed())
+		kubectl(ctx, "wait", "appl/later", "--for=condition=Synced", "--timeout=3m")
+
 		By("hiding the report of the zero from the controller's cache")
 		endLag := watches.beginLag()
 		defer endLag()

@@ -80,7 +80,7 @@ var _ = Describe("The wait command", withControllers, func() {
 		message := waitFails(ctx)
 		Expect(message).To(And(ContainSubstring(`yielded to "kubectl-set"`), ContainSubstring("runs a:2 instead of a:3")))
 		Expect(awaitRollout(ctx, "--allow-yielded")).To(ContainSubstring("except for its image"))
-		Expect(paste(ctx, lastLine(message)).code).To(BeZero())
+		Expect(pasteWithInput(ctx, lastLine(message), "t\n").code).To(BeZero())
 		awaitRollout(ctx)
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 
