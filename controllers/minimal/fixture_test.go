@@ -136,7 +136,7 @@ func (f *fixture) synced() metav1.Condition {
 	return metav1.Condition{}
 }
 
-// view is what a user sees with kubectl.
+// view is the state that kubectl shows to a user.
 type view struct {
 	// Image and Replicas are those of the Deployment.
 	Image    string
