@@ -143,7 +143,7 @@ func TestShortFieldThatContradictsPartialObjectIsRejected(t *testing.T) {
 			app := everyShortField()
 			app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
 			app.Spec.LivenessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(80)}}}
-			_, err := desired.Intents(childTypes, withPartials(t, app, c.deployment, c.service))
+			_, err := desired.Build(childTypes, withPartials(t, app, c.deployment, c.service))
 			var got string
 			if err != nil {
 				got = err.Error()

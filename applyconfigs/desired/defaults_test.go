@@ -137,12 +137,12 @@ func TestReferencedPortNameIsNotYieldedToOtherManagers(t *testing.T) {
 			t.Fatal(err)
 		}
 		app.Spec.Image, app.Spec.Port = "nginx:1", new(int32(8080))
-		intents, err := desired.Intents(childTypes, app)
+		intents, err := desired.Build(childTypes, app)
 		if err != nil {
 			t.Fatal(err)
 		}
 		name := fixture.Path(`.spec.template.spec.containers[name="app"].ports[containerPort=8080,protocol="TCP"].name`)
-		if inUse := !intents["Deployment"].WithoutDefaults(fieldpath.NewSet(name)).Empty(); inUse != c.inUse {
+		if inUse := !intents[desired.DeploymentID].WithoutDefaults(fieldpath.NewSet(name)).Empty(); inUse != c.inUse {
 			t.Errorf("%s: in use is %t", c.name, inUse)
 		}
 	}
@@ -175,11 +175,11 @@ func TestOperatorDefaultsAreYieldedToOtherManagers(t *testing.T) {
 		{"spec.portName", "Service", portName, v1alpha1.ApplicationSpec{PortName: new("http")}, false},
 	} {
 		c.spec.Image, c.spec.Port, c.spec.Expose = "web:1", new(int32(8080)), v1alpha1.ExposeClusterIP
-		intents, err := desired.Intents(childTypes, application(c.spec))
+		intents, err := desired.Build(childTypes, application(c.spec))
 		if err != nil {
 			t.Fatal(err)
 		}
-		intent, path := intents[c.kind], fixture.Path(c.path)
+		intent, path := intents[desired.RowOf(c.kind).ID], fixture.Path(c.path)
 		if !intent.Fields().Has(path) {
 			t.Errorf("%s is not applied", c.name)
 		}

@@ -84,11 +84,11 @@ func TestAnnotationsThatOtherProgramsRewriteAreYielded(t *testing.T) {
 		"kubectl.kubernetes.io/restartedAt": onPods, "cattle.io/timestamp": onPods, "reloader.stakater.com/last-reloaded-from": onPods,
 	} {
 		partial, path := place(name)
-		intents, err := desired.Intents(childTypes, withPartials(t, application(specOf(t, "{image: a}")), partial, ""))
+		intents, err := desired.Build(childTypes, withPartials(t, application(specOf(t, "{image: a}")), partial, ""))
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		intent, mine := intents["Deployment"], append(path[:len(path)-1].Copy(), fieldpath.FieldNameElement("mine"))
+		intent, mine := intents[desired.DeploymentID], append(path[:len(path)-1].Copy(), fieldpath.FieldNameElement("mine"))
 		if value, _ := intent.Value(path); value != "1" {
 			t.Errorf("%s is applied as %v", name, value)
 		}
@@ -112,13 +112,13 @@ func TestEmptyEnvValueCanBeOverridden(t *testing.T) {
 	} {
 		app := withPartials(t, application(specOf(t, "{image: a, env: [{name: A, "+c.short+"}]}")),
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, "+c.partial+"}]}]}}}}", "")
-		intents, err := desired.Intents(childTypes, app)
+		intents, err := desired.Build(childTypes, app)
 		if err != nil {
 			t.Errorf("%s beside %s: %v", c.short, c.partial, err)
 			continue
 		}
 		path := fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "env")
-		got, err := yaml.Marshal(ownership.ValueAt(intents["Deployment"].Object().Object, path))
+		got, err := yaml.Marshal(ownership.ValueAt(intents[desired.DeploymentID].Object().Object, path))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -162,11 +162,11 @@ func desiredBy(t testing.TB, r *Reconciler, app *v1alpha1.Application) *child.De
 // intentOf returns the intent for the child of the given kind.
 func intentOf(t testing.TB, app *v1alpha1.Application, kind string) *ownership.Intent {
 	t.Helper()
-	intents, err := desired.Intents(applyconfigurations.NewTypeConverter(scheme.Scheme), app)
+	intents, err := desired.Build(applyconfigurations.NewTypeConverter(scheme.Scheme), app)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return intents[kind]
+	return intents[desired.RowOf(kind).ID]
 }
 
 // statusIntent returns the intent with which the operator applies a status.

@@ -79,9 +79,10 @@ func TestWarnsWhenOneChildWaitsForAnother(t *testing.T) {
 				}
 			}
 			app, types, cached := fixture.App(), schemas.NewTypeConverter(scheme.Scheme), map[string]*unstructured.Unstructured{}
-			intents, err := desired.Intents(types, app)
+			intents, err := desired.Build(types, app)
 			must(err)
-			for kind, intent := range intents {
+			for _, intent := range intents {
+				kind := intent.Kind()
 				server := fieldserver.New(types, intent.GroupVersionKind())
 				must(server.ApplyObject(v1alpha1.FieldManager, intent.Object()))
 				if tc.taken[kind] != "" {

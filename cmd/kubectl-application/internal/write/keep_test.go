@@ -79,7 +79,7 @@ func applicationOnServer(
 	return &snapshot.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
 }
 
-// TestKeepCommandReportsAConflictIfTheServerDropsTheChange imitates a policy or an older CustomResourceDefinition,
+// TestKeepCommandReportsAConflictIfTheServerDropsTheChange imitates a policy,
 // which makes the API server accept a change without storing it.
 func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	s, c, _ := applicationOnServer(t, func(_ *fieldserver.Server, options *client.PatchOptions) error {

@@ -19,13 +19,13 @@ import (
 // Desired is the desired state of all children of an Application. They are built together, at the first use.
 type Desired struct {
 	app     *v1alpha1.Application
-	intents func() (map[string]*ownership.Intent, error)
+	intents func() (map[desired.ID]*ownership.Intent, error)
 }
 
 // DesiredOf returns the desired state for an Application, which the caller must not modify while it uses the result.
 func DesiredOf(app *v1alpha1.Application) *Desired {
-	return &Desired{app: app, intents: sync.OnceValues(func() (map[string]*ownership.Intent, error) {
-		return desired.Intents(appobject.TypesOf(appobject.Deployment), app) // all children have the same converter
+	return &Desired{app: app, intents: sync.OnceValues(func() (map[desired.ID]*ownership.Intent, error) {
+		return desired.Build(appobject.TypesOf(appobject.Deployment), app) // all children have the same converter
 	})}
 }
 
@@ -41,7 +41,7 @@ func (d *Desired) Intent(object appobject.ID) (*ownership.Intent, error) {
 	if errors.As(err, new(*partial.InvalidError)) {
 		return nil, fmt.Errorf("the spec of Application %s is invalid, so the operator does not apply it: %w", d.app.Name, err)
 	}
-	return intents[object.GroupVersionKind().Kind], err
+	return intents[object.Row().ID], err
 }
 
 // Child pairs the intent for a child with its live object. Live is nil if no object has the child's name.

@@ -114,17 +114,17 @@ func TestKeepingALivePortWritesItsShortFieldAndLeavesTheOtherChildUnchanged(t *t
 	}
 	pairs := func(texts ...string) []string { return texts }
 	checkHotfixes(t, map[string]hotfix{
-		"Service's number of the main port":        {spec: main, service: pairs("8080", "80"), want: main + "servicePort: 80"},
-		"Service's number that equals spec.port":   {spec: main + "servicePort: 70", service: pairs(":70", ":8080"), want: main},
-		"main port without a Service":              {spec: "port: 8080", deployment: pairs("8080", "81"), want: "port: 81"},
-		"main port behind a Service":               {spec: main, deployment: pairs("8080", "81"), want: "expose: NodePort, port: 81, servicePort: 8080"},
-		"main port with spec.servicePort":          {spec: main + "servicePort: 80", deployment: pairs("8080", "81"), want: "expose: NodePort, port: 81, servicePort: 80"},
-		"main port in both children":               {spec: main, deployment: pairs("8080", "81"), service: pairs("8080", "81"), want: "expose: NodePort, port: 81"},
-		"UDP main port":                            {spec: main + "protocol: UDP", service: pairs("8080", "53"), want: main + "protocol: UDP, servicePort: 53"},
-		"name of the main port":                    {spec: main + "portName: old", deployment: pairs(`"old"`, `"new"`), want: main + "portName: new, servicePortName: old"},
-		"name of the main port under an older CRD": {spec: main + "portName: old", deployment: pairs(`"old"`, `"new"`), unknown: "servicePortName", want: main + "portName: new"},
-		"Service's name of the main port":          {spec: main + "portName: old", service: pairs(`"name":"old"`, `"name":"new"`), want: main + "portName: old, servicePortName: new"},
-		"Service's name under an older CRD": {
+		"Service's number of the main port":                       {spec: main, service: pairs("8080", "80"), want: main + "servicePort: 80"},
+		"Service's number that equals spec.port":                  {spec: main + "servicePort: 70", service: pairs(":70", ":8080"), want: main},
+		"main port without a Service":                             {spec: "port: 8080", deployment: pairs("8080", "81"), want: "port: 81"},
+		"main port behind a Service":                              {spec: main, deployment: pairs("8080", "81"), want: "expose: NodePort, port: 81, servicePort: 8080"},
+		"main port with spec.servicePort":                         {spec: main + "servicePort: 80", deployment: pairs("8080", "81"), want: "expose: NodePort, port: 81, servicePort: 80"},
+		"main port in both children":                              {spec: main, deployment: pairs("8080", "81"), service: pairs("8080", "81"), want: "expose: NodePort, port: 81"},
+		"UDP main port":                                           {spec: main + "protocol: UDP", service: pairs("8080", "53"), want: main + "protocol: UDP, servicePort: 53"},
+		"name of the main port":                                   {spec: main + "portName: old", deployment: pairs(`"old"`, `"new"`), want: main + "portName: new, servicePortName: old"},
+		"name of the main port if a policy drops servicePortName": {spec: main + "portName: old", deployment: pairs(`"old"`, `"new"`), unknown: "servicePortName", want: main + "portName: new"},
+		"Service's name of the main port":                         {spec: main + "portName: old", service: pairs(`"name":"old"`, `"name":"new"`), want: main + "portName: old, servicePortName: new"},
+		"Service's name if a policy drops servicePortName": {
 			spec: main + "portName: old", service: pairs(`"name":"old"`, `"name":"new"`), unknown: "servicePortName",
 			want: main + "portName: old, service: {spec: {ports: [{port: 8080, protocol: TCP, name: new}]}}",
 		},

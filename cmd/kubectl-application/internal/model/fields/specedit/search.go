@@ -142,7 +142,7 @@ func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, 
 }
 
 // endsConflicts reports whether an edit ends the conflicts on the fields. It also checks the Application that the API
-// server would store, because an older CustomResourceDefinition or a policy may drop the change.
+// server would store, because a policy may drop the change.
 func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options Options, fields ...string) bool {
 	k.checks++
 	if k.checks > maxChecks {
