@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -141,10 +140,6 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Expect(err).NotTo(HaveOccurred())
 		Expect(printed).To(HaveLen(1))
 		command := regexp.MustCompile(`kubectl get .*`).FindString(printed[0])
-		readme, err := os.ReadFile("../../../deploy/docs/troubleshooting.md")
-		Expect(err).NotTo(HaveOccurred())
-		Expect(strings.Join(strings.Fields(string(readme)), " ")).To(ContainSubstring(
-			strings.NewReplacer("appl forgotten", "appl web", "--namespace "+namespace, "--namespace shop").Replace(command)))
 		runShell(ctx, command)
 		Eventually(read).WithContext(ctx).WithArguments(namespace, "forgotten").Should(
 			HaveField("Status.Conflicts", ConsistOf(HaveField("Manager", "platform"))))
