@@ -141,6 +141,33 @@ var _ = Describe("spec.route", func() {
 			namespace, fmt.Sprintf(condition, "Accepted", accepted, reason), fmt.Sprintf(condition, "ResolvedRefs", "True", "ResolvedRefs")))
 	}
 
+	It("publishes no pods of a blocked Deployment on a new Gateway, but restores a deleted route", func(ctx SpecContext) {
+		through := func(gateways string) string { return "expose: ClusterIP, route: {parentRefs: [" + gateways + "]}" }
+		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+		whileOperatorIsDown(ctx, func() { grantRoutes(ctx) })
+		given(ctx, released(1, 2, "expose: ClusterIP"))
+		blockByScaling(ctx)
+		write(ctx, released(2, 2, through("{name: internal}")))
+		Eventually(ctx, application).Should(waitToPublish("HTTPRoute"))
+		Expect(route(ctx)).Error().To(MatchError(ContainSubstring("not found")))
+		given(ctx, released(2, 5, through("{name: internal}")))
+
+		By("deleting the route during the next conflict")
+		scale(ctx, "kubectl", 6)
+		write(ctx, released(3, 5, through("{name: internal}")))
+		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("also deploys")))
+		deleted := mustGet(ctx, route)
+		Expect(env.Client.Delete(ctx, deleted)).To(Succeed())
+		Eventually(ctx, route).Should(HaveField("UID", Not(Equal(deleted.UID))))
+
+		By("adding a Gateway")
+		write(ctx, released(3, 5, through("{name: internal}, {name: public}")))
+		Eventually(ctx, application).Should(waitToPublish("HTTPRoute"))
+		Expect(mustGet(ctx, route).Spec.ParentRefs).To(HaveLen(1))
+		given(ctx, released(3, 6, through("{name: internal}, {name: public}")))
+		Expect(mustGet(ctx, route).Spec.ParentRefs).To(HaveLen(2))
+	})
+
 	It("reports a missing CRD or permission, recovers without a restart, and reflects the route's status in Reachable", func(ctx SpecContext) {
 		mayBeDenied = true
 		write(ctx, routed)
