@@ -255,7 +255,7 @@ func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 			if c.change != nil {
 				c.change(s)
 			}
-			r.Pacer.Min = time.Minute
+			r.Pacer.Min = 10 * time.Second
 			s.fails[c.denied] = c.response
 			for range 2 { // the second reconcile is in the back-off
 				mustReconcile(t, r)

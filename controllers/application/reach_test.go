@@ -41,7 +41,7 @@ func TestRejectedServiceBlocksDeployment(t *testing.T) {
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	}
 	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden ||
-		len(s.status.Conditions) != 4 {
+		fixture.Condition(t, s.status, v1alpha1.ConditionStalled).Reason != v1alpha1.ReasonForbidden {
 		t.Errorf("conditions %+v", s.status.Conditions)
 	}
 	delete(s.fails, "try Service")

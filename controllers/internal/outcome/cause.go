@@ -8,7 +8,11 @@ import (
 )
 
 // denier matches the beginning of a message that the API server passes on from a webhook or policy.
-var denier = regexp.MustCompile(`^(?:\S+ "[^"]*" is forbidden: )?(admission webhook "[^"]*"|ValidatingAdmissionPolicy '[^']*') `)
+var denier = regexp.MustCompile(`^(?:\S+ "[^"]*" is forbidden: )?(admission webhook "[^"]*"|ValidatingAdmissionPolicy '[^']*') ` +
+	`(?:(?:with binding '[^']*' )?denied (?:the )?request(?:: | without explanation)?)?`)
+
+// forbiddenObject matches the beginning of any other denial.
+var forbiddenObject = regexp.MustCompile(`^\S+ "[^"]*" is forbidden: `)
 
 // causes map the beginning of an API server's message to a phrase that continues a sentence such as "Writing the
 // Deployment is forbidden".
@@ -36,12 +40,14 @@ func Cause(err error) string {
 	return ""
 }
 
-// Denial returns the message of a denying webhook or policy, without the prefix that names it. For any other error it
-// returns the whole message and false.
-func Denial(err error) (message string, denied bool) {
+// Denial returns the message of an error, without the beginning that names a forbidden object and the denying webhook or policy.
+// isByAdmission reports whether there is such a webhook or policy.
+func Denial(err error) (message string, isByAdmission bool) {
 	message = ServerMessage(err)
-	prefix := denier.FindString(message)
-	return message[len(prefix):], prefix != ""
+	if prefix := denier.FindString(message); prefix != "" {
+		return message[len(prefix):], true
+	}
+	return forbiddenObject.ReplaceAllString(message, ""), false
 }
 
 // HasSameCause reports whether two responses of the API server differ at most in their wording: they have the same class and cause,

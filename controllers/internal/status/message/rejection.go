@@ -44,10 +44,26 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 	case failure == outcome.FailureInvalid:
 		return "The API server rejects " + result.Describe() + olderCluster(result.Err) + ": " + quote(result.Err, named)
 	case failure == outcome.FailureForbidden:
-		return describeRequest(result) + " is forbidden" + cause(result.Err) + ": " + quote(result.Err, named)
+		return denialMessage(result, quote(result.Err, named))
 	default:
 		return describeRequest(result) + " failed" + cause(result.Err) + ": " + quote(result.Err, named)
 	}
+}
+
+// denialMessage names the policy or the quota that forbids a request, and quotes its explanation, which may be empty.
+func denialMessage(result *outcome.Result, explanation string) string {
+	denied := describeRequest(result) + " is forbidden"
+	if quota := exceededQuota.FindStringSubmatch(outcome.ServerMessage(result.Err)); quota != nil {
+		name := strings.TrimPrefix(quota[1], "exceeded quota: ")
+		return printable.Line(fmt.Sprintf("%s by quota %s, which has too little left (%s, %s)", denied, name, quota[2], quota[3]), maxQuoted)
+	}
+	if _, isByAdmission := outcome.Denial(result.Err); isByAdmission {
+		denied += cause(result.Err)
+	}
+	if explanation == "" {
+		return denied
+	}
+	return denied + ": " + explanation
 }
 
 // InvalidSpec returns the message for a spec from which no child can be built.
@@ -106,7 +122,7 @@ func quote(err error, named func(metav1.StatusCause) string) string {
 	causes := outcome.RejectedFields(err)
 	if len(causes) == 0 {
 		message, _ := outcome.Denial(err)
-		return bound(explainQuota(message))
+		return bound(message)
 	}
 	var parts []string
 	for _, cause := range phrase.FirstOf(causes, maxCauses) {

@@ -36,10 +36,6 @@ func TestRejectionMessageNamesChildAndQuotesAPIServer(t *testing.T) {
 		`duplicate entries for key`:                  fixture.SchemaMismatch(),
 		`this cluster is older than Kubernetes ` + version.DefaultKubeBinaryVersion + `, the version that the operator was built for: failed`: fixture.StatusError(500, "",
 			"failed to create typed patch object (shop/web; apps/v1, Kind=Deployment): .spec.template.spec.containers[name=\"app\"].livenessProbe.grpc.mode: field not declared in schema"),
-		`forbidden without permission to patch deployments: `:                                                        fixture.DeniedByRBAC(),
-		`is forbidden by quota q for count/deployments.apps: deployments.apps "web" is forbidden: exceeded quota: q`: fixture.OverQuota(),
-		`is forbidden by admission webhook "check.example.com": `:                                                    fixture.StatusError(403, "", `admission webhook "check.example.com" denied the request: no`),
-		`is forbidden by ValidatingAdmissionPolicy 'limits': `:                                                       fixture.DeniedByAdmissionPolicy(),
 	} {
 		if message := messageFor(err); !strings.Contains(message, "Deployment web") || !strings.Contains(message, want) {
 			t.Errorf("%q lacks the child or the text %q", message, want)
@@ -47,10 +43,33 @@ func TestRejectionMessageNamesChildAndQuotesAPIServer(t *testing.T) {
 	}
 }
 
-func TestQuotaMessageOmitsTheUsedAmount(t *testing.T) {
-	const want = "exceeded quota: q has too little left (requested: count/deployments.apps=1, limited: count/deployments.apps=4)"
-	if got := messageFor(fixture.OverQuota()); !strings.HasSuffix(got, want) {
-		t.Errorf("got %q, want the ending %q", got, want)
+func TestDenialNamesItsCauseAndQuotesItOnce(t *testing.T) {
+	const denied = "Writing Deployment web is forbidden"
+	for name, c := range map[string]struct {
+		err  error
+		want string
+	}{
+		"a policy": {fixture.DeniedByAdmissionPolicy(), " by ValidatingAdmissionPolicy 'limits': at most 3 replicas"},
+		"a webhook": {
+			fixture.StatusError(403, "", `admission webhook "check.example.com" denied the request: no`),
+			` by admission webhook "check.example.com": no`,
+		},
+		"a silent webhook": {
+			fixture.StatusError(400, "", `admission webhook "check.example.com" denied the request without explanation`),
+			` by admission webhook "check.example.com"`,
+		},
+		"a quota": {
+			fixture.OverQuota(),
+			" by quota q, which has too little left (requested: count/deployments.apps=1, limited: count/deployments.apps=4)",
+		},
+		"a missing permission": {
+			fixture.DeniedByRBAC(),
+			`: User "operator" cannot patch resource "deployments" in API group "apps" in the namespace "shop"`,
+		},
+	} {
+		if got := messageFor(c.err); got != denied+c.want {
+			t.Errorf("%s: got %q, want %q", name, got, denied+c.want)
+		}
 	}
 }
 
