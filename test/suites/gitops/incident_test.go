@@ -100,7 +100,7 @@ func passHealthyChanges(j *journey) {
 func revertBehindConflict(j *journey) {
 	j.addHealthCheck()
 	source := func(worker, web string) string {
-		return inWave(0, "worker", "hotfixPolicy: Absorb, image: "+worker) + inWave(1, "web", "image: "+web)
+		return inWave(0, "worker", "image: "+worker) + inWave(1, "web", "image: "+web)
 	}
 	argoSync{}.run(j, source("worker:1", "shop:bad"))
 	j.expectPodsOf("web", "shop:bad")
@@ -139,10 +139,10 @@ func replaceHotfixFromTheFile(j *journey, by tool) {
 	j.expectPodsOf("web", "shop:1.0.1")
 	pods := j.uids("pods")
 
-	commit("image: 'shop:1.0.1', hotfixPolicy: Absorb")
+	commit("image: 'shop:1.0.1'")
 	j.Expect(j.uids("pods")).To(Equal(pods))
 	for _, image := range []string{"shop:1.1", "shop:1.2"} {
-		commit("image: '" + image + "', hotfixPolicy: Absorb")
+		commit("image: '" + image + "'")
 		j.expectPodsOf("web", image)
 	}
 }

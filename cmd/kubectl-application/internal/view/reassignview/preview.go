@@ -19,7 +19,6 @@ func (p Printer) Preview(plan *reassign.Plan) {
 		p.previewUnblocked(unblocked)
 	}
 	p.warnOfControllers(plan)
-	p.warnOfAbsorbedFields(plan)
 }
 
 // PreviewChange prints one change of a plan.
