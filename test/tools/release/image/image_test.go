@@ -126,13 +126,14 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	// Compiling for a second architecture takes minutes, so the first installation has stand-ins for the binaries.
 	o := &options{
 		program: operator, image: repository, version: "v1", platforms: "linux/amd64,linux/arm64",
-		kubeconfig: c.Kubeconfig(), overlay: filepath.Join("deploy", "default"),
-		timeout: harness.Timeout, out: t.Output(),
+		kubeconfig: c.Kubeconfig(), timeout: harness.Timeout, out: t.Output(),
 		compile: func(_ context.Context, architecture string) ([]byte, error) { return []byte(architecture), nil },
 	}
 	t.Run("with stand-ins", func(t *testing.T) {
 		t.Chdir(root) // the licences are collected there
 		NewWithT(t).Expect(o.run(ctx, "deploy")).To(Succeed())
+		o.version = "v2"
+		NewWithT(t).Expect(o.run(ctx, "deploy")).To(Succeed(), "a new version with the same settings")
 	})
 	for _, architecture := range []string{"amd64", "arm64"} {
 		_, binary := pull(architecture)
@@ -143,6 +144,9 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	output, err := runMake(t, "deploy", "IMAGE="+repository+":v1", "KUBECONFIG="+c.Kubeconfig(), "PLATFORMS=linux/"+runtime.GOARCH, "VERSION=",
 		"OVERLAY="+splitCluster(t))
 	g.Expect(err).NotTo(HaveOccurred(), output)
+	output, err = runMake(t, "deploy", "IMAGE="+repository+":v1", "KUBECONFIG="+c.Kubeconfig(), "PLATFORMS=linux/"+runtime.GOARCH, "VERSION=")
+	g.Expect(err).To(HaveOccurred(), "without the overlay")
+	g.Expect(output).To(ContainSubstring("OVERLAY=DIR"))
 	shard := &appsv1.Deployment{}
 	g.Expect(admin.Get(ctx, client.ObjectKey{Namespace: "application-operator-blue", Name: "application-operator-blue"}, shard)).To(Succeed())
 	g.Expect(shard.Spec.Template.Spec.Containers[0].Image).To(HavePrefix(repository))
