@@ -13,7 +13,7 @@ import (
 const asOperator = "TEST_RUN_AS_OPERATOR"
 
 func TestMain(m *testing.M) {
-	crdTimeout = 4 * crdInterval
+	startupTimeout = 4 * startupInterval
 	if os.Getenv(asOperator) != "" {
 		main()
 	}
