@@ -16,5 +16,4 @@ spec:
   readinessProbe:
     httpGet: {path: /, port: app}
   conflictPolicy: Abort  # Abort or Yield: how to handle a field that another manager owns with a different value
-  hotfixPolicy: Absorb   # Share (if absent) or Absorb: whether kubectl keeps owning a field once the spec has its value
   deletionPolicy: Delete # Delete or Orphan: whether the children are deleted with the Application

@@ -91,12 +91,12 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 		})
 
 		It("undoing it with kubectl", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[:2]...)
+			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[:1]...)
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
 		It("undoing it with the plugin", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[2:]...)
+			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[1:]...)
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 

@@ -142,7 +142,7 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	Expect(err).NotTo(HaveOccurred())
 	Expect(scripts).To(HaveLen(2))
 	preview, release := scripts[0], scripts[1]
-	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  replicas: 1\n  hotfixPolicy: Absorb\n")
+	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  replicas: 1\n")
 	r.run(ctx, o, release)
 
 	const (

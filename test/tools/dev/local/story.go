@@ -82,7 +82,7 @@ var tour = []struct {
 		commands: []string{kubectlLine(ownersCommand), kubectlLine(messageCommand)},
 	},
 	{
-		title:    "Keep the count in the file. With hotfixPolicy Absorb, the operator becomes its only owner again.",
+		title:    "Keep the count in the file. The operator becomes its only owner again.",
 		commands: []string{applyWithCount("deploy/samples", 5), kubectlLine(readyCommand)},
 	},
 	{
@@ -178,7 +178,7 @@ func showResolution(ctx context.Context, t *terminal, i *installation) error {
 }
 
 func showRelease(ctx context.Context, t *terminal, i *installation) error {
-	t.say("5. Under hotfixPolicy Absorb, kubectl no longer owns the count, so the next release goes out.")
+	t.say("5. kubectl no longer owns the count, so the next release goes out.")
 	if err := t.shell(ctx, applyWithCount(i.samples(), 2)); err != nil {
 		return err
 	}
