@@ -216,6 +216,21 @@ func moveChartAfterHotfix(j *journey) {
 	m.edit(m.values, strings.NewReplacer("replicaCount: 6", "replicaCount: 3", "{tag: fix}", "{tag: '2'}").Replace)
 	m.run(m.release)
 	m.expectAsUntouchedChart()
+
+	j.t.Log("keeping a hotfix after the move, and rolling back to a revision without it")
+	m.kubectl("scale", "deployment/web", "--replicas=4")
+	m.setValue("replicaCount", "4")
+	m.run(m.release)
+	m.run("helm rollback shop --namespace shop")
+	m.kubectl("wait", "appl/web", "--for=condition=Stalled")
+	m.Expect(m.deployment().Spec.Replicas).To(HaveValue(BeEquivalentTo(4)), "the rollback should not undo the hotfix")
+
+	j.t.Log("ending that hotfix, and releasing another count")
+	m.run(m.release)
+	m.run("kubectl application take web --shared --namespace shop")
+	m.setValue("replicaCount", "2")
+	m.run(m.release)
+	m.expectAsUntouchedChart()
 }
 
 // moveChartAfterUndo follows the page's check for hotfixes, after kubectl has undone a release that added a variable.
