@@ -32,7 +32,6 @@ func Typical(namespace, name string) (*v1alpha1.Application, error) {
 	}
 	app.Namespace = namespace
 	app.Name = name
-	app.Spec.HotfixPolicy = "" // the figures are those of the default policy
 	app.Spec.DisruptionBudget = &v1alpha1.DisruptionBudget{}
 	app.Spec.Env = variables(name)
 

@@ -149,7 +149,7 @@ var _ = Describe("spec.route", func() {
 		blockByScaling(ctx)
 		write(ctx, released(2, 2, through("{name: internal}")))
 		Eventually(ctx, application).Should(waitToPublish("HTTPRoute"))
-		Expect(route(ctx)).Error().To(MatchError(ContainSubstring("not found")))
+		Expect(kubectl(ctx, "get", "httproutes", "--output=name")).To(BeEmpty())
 		given(ctx, released(2, 5, through("{name: internal}")))
 
 		By("deleting the route during the next conflict")

@@ -28,7 +28,7 @@ const oneTimeName = "hotfix"
 
 func (o owner) isOneTime() bool { return o.name == oneTimeName && o.operation == "Update" }
 
-// isKubectl reports whether the manager is a kubectl command, which counts as a one-time manager under hotfixPolicy Absorb.
+// isKubectl reports whether the manager is a kubectl command, which counts as a one-time manager unless hotfixPolicy is Share.
 func (o owner) isKubectl() bool {
 	return strings.HasPrefix(o.name, "kubectl") && o.operation == "Update"
 }

@@ -218,7 +218,8 @@ func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fie
 	rest := maps.Clone(before)
 	for by, paths := range before {
 		isAbsorbed := by.isKubectl() && r.anySpec(func(app *unstructured.Unstructured) bool { return absorbs(specOf(app)) })
-		if !by.isOneTime() && !isAbsorbed {
+		canEnd := by.isKubectl() && r.anySpec(func(app *unstructured.Unstructured) bool { return specOf(app)["hotfixPolicy"] != "Share" })
+		if !by.isOneTime() && !canEnd {
 			continue
 		}
 		rest[by] = maps.Clone(paths)
