@@ -1,19 +1,15 @@
 package together
 
 import (
-	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
 )
 
@@ -36,11 +32,11 @@ func (s set) waitForOwnPods(c *Child) (string, error) {
 	if err != nil || !hasOtherPods {
 		return "", err
 	}
-	return s.publicationWait(), nil
-}
-
-func (s set) publicationWait() string {
-	return "is not published until Deployment " + s.app.Name + " has the pods of the spec"
+	wait := "is not published until Deployment " + s.app.Name + " has the pods of the spec"
+	if c.Live == nil {
+		wait = "does not exist, and " + wait
+	}
+	return wait, nil
 }
 
 // mayHaveOtherPods is for a Deployment that is not updated.
@@ -69,77 +65,70 @@ func (c *Child) mayHaveOtherPods() (bool, error) {
 
 // isPublication judges the pending write of a child.
 func (s set) isPublication(c *Child) (bool, error) {
-	if c.Desired == nil || !c.Row.IsEntrance && c.Row.ID != desired.ServiceID {
+	switch {
+	case c.Desired == nil:
+		return false, nil
+	case c.Row.IsEntrance:
+		return s.publishesRoute(c)
+	case c.Row.ID == desired.ServiceID:
+		return s.publishesService(c)
+	default:
 		return false, nil
 	}
-	wanted := c.Desired.Object().Object
-	if c.Live == nil {
-		isPublic := c.Row.IsEntrance || exposureOf(wanted) > inCluster
-		return isPublic && !s.wasPublished(c), nil
-	}
-
-	live, err := runtime.DefaultUnstructuredConverter.ToUnstructured(c.Live)
-	if err != nil {
-		return false, fmt.Errorf("reading %s: %w", s.describe(c.Row), err)
-	}
-	if c.Row.IsEntrance {
-		return gainsGateway(wanted, live), nil
-	}
-	return exposureOf(wanted) > exposureOf(live), nil
 }
 
-// wasPublished reports whether a missing child has only been deleted, so that creating it ends an outage.
-func (s set) wasPublished(c *Child) bool {
-	status := &s.app.Status
-	synced := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionSynced)
-	reachable := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionReachable)
+// isAsInBackup reports whether Velero has just restored the Application, without the status that shows what was public.
+func (s set) isAsInBackup() bool {
 	_, isRestored := s.app.Labels[RestoreLabel]
-	switch {
-	case synced != nil && strings.Contains(synced.Message, s.describe(c.Row)+" "+s.publicationWait()):
-		return false // the status has no other trace of a deleted Service's type
-	case c.Existed:
-		return true
-	case isRestored && s.app.Generation == 1: // the backup lacks the status that shows what was public
-		return true
-	case c.Row.IsEntrance:
-		return slices.Contains(status.OptionalChildren, c.Row.Kind.Kind)
-	default:
-		return reachable != nil && reachable.Reason != v1alpha1.ReasonServiceMissing
-	}
+	return isRestored && s.app.Generation == 1
 }
 
-// exposure says how widely a Service can be reached.
-type exposure int
+var parentRefsPath = fieldpath.MakePathOrDie("spec", "parentRefs")
 
-const (
-	inCluster exposure = iota
-	onNodes
-	onLoadBalancer
-)
-
-var (
-	serviceTypePath = fieldpath.MakePathOrDie("spec", "type")
-	externalIPsPath = fieldpath.MakePathOrDie("spec", "externalIPs")
-	parentRefsPath  = fieldpath.MakePathOrDie("spec", "parentRefs")
-)
-
-func exposureOf(service map[string]any) exposure {
-	serviceType := ownership.ValueAt(service, serviceTypePath)
-	switch {
-	case serviceType == string(corev1.ServiceTypeLoadBalancer):
-		return onLoadBalancer
-	case serviceType == string(corev1.ServiceTypeNodePort), ownership.ValueAt(service, externalIPsPath) != nil:
-		return onNodes
-	default:
-		return inCluster
+// publishesRoute reports whether a route is new, or gets another Gateway. Creating a route that was only deleted ends an outage.
+func (s set) publishesRoute(c *Child) (bool, error) {
+	if c.Live == nil {
+		wasDeleted := c.Existed || slices.Contains(s.app.Status.OptionalChildren, c.Row.Kind.Kind)
+		return !wasDeleted && !s.isAsInBackup(), nil
 	}
-}
-
-// gainsGateway reports whether the wanted route has a parent that the live one lacks.
-func gainsGateway(wanted, live map[string]any) bool {
-	wantedParents, _ := ownership.ValueAt(wanted, parentRefsPath).([]any)
-	liveParents, _ := ownership.ValueAt(live, parentRefsPath).([]any)
+	valueAt, err := c.Desired.LiveValues(c.Live)
+	if err != nil {
+		return false, err
+	}
+	wanted, _ := c.Desired.Value(parentRefsPath)
+	live, _ := valueAt(parentRefsPath)
+	wantedParents, _ := wanted.([]any)
+	liveParents, _ := live.([]any)
 	return slices.ContainsFunc(wantedParents, func(parent any) bool {
 		return !slices.ContainsFunc(liveParents, func(other any) bool { return reflect.DeepEqual(parent, other) })
-	})
+	}), nil
+}
+
+// publishesService reports whether a Service gets more exposure than it has, or than it had before somebody deleted it.
+func (s set) publishesService(c *Child) (bool, error) {
+	wanted := &corev1.Service{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(c.Desired.Object().Object, wanted); err != nil {
+		return false, err
+	}
+	if c.Live == nil {
+		return ExposureOf(wanted) > s.formerExposure(c) && !s.isAsInBackup(), nil
+	}
+
+	typed, err := c.typedLive()
+	live, isService := typed.(*corev1.Service)
+	if err != nil || !isService {
+		return false, err
+	}
+	if ExposureOf(live) == onLoadBalancer && ExposureOf(wanted) == onLoadBalancer {
+		return liftsRestriction(live, wanted, c.Difference.Changed.Union(c.Difference.Extra)), nil
+	}
+	return ExposureOf(wanted) > ExposureOf(live), nil
+}
+
+// formerExposure is for a missing Service. The status shows only a load balancer that had an address.
+func (s set) formerExposure(c *Child) Exposure {
+	if reported := s.app.Status.ServiceStatus; reported != nil && len(reported.LoadBalancer.Ingress) > 0 {
+		return onLoadBalancer
+	}
+	return c.LastExposure
 }
