@@ -75,8 +75,17 @@ func (in *Input) mayComeFrom(names sets.Set[string], path fieldpath.Path) bool {
 	if !exists {
 		return false
 	}
-	isDerived := !source.Held || !source.Copied // perhaps from several fields of the spec
-	return isDerived || names.Has(*source.Path[1].FieldName)
+	if names.Has(*source.Path[1].FieldName) {
+		return true
+	}
+	isDerived := !source.Held || !source.Copied
+	return isDerived && names.HasAny(derivedFrom...)
+}
+
+// derivedFrom are the fields of the spec from which the builders derive other values than a copy, such as the ports of the Service.
+var derivedFrom = []string{
+	"port", "portName", "protocol", "servicePort", "servicePortName", "appProtocol", "nodePort", "additionalPorts", "targetPortsByNumber",
+	"expose", "serviceName", "containerName", "selector", "labels", "deployment", "service",
 }
 
 // mayBeUndoneByFlux reports whether Flux may own a value of the spec that Git lacks: before Flux undoes an edit, it gives itself that
