@@ -78,7 +78,7 @@ var _ = Describe("A user who can create Applications", func() {
 		create(ctx, "web")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
 		Expect(s.application(ctx, "web").Status.Message).
-			To(Equal("Deployment web cannot create its pods: exceeded quota: none has too little left (requested: pods=1, limited: pods=0)"))
+			To(Equal("Deployment web cannot create its pods: quota none has too little left (requested: pods=1, limited: pods=0)"))
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 
@@ -98,7 +98,7 @@ var _ = Describe("A user who can create Applications", func() {
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 1")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
 		Expect(s.application(ctx, "web").Status.Message).To(Equal(
-			"Deployment web cannot create its pods: exceeded quota: one has too little left (requested: count/replicasets.apps=1, limited: count/replicasets.apps=1)"))
+			"Deployment web cannot create its pods: quota one has too little left (requested: count/replicasets.apps=1, limited: count/replicasets.apps=1)"))
 		Eventually(s.events).WithContext(ctx).WithArguments("web").Should(ContainElement("Warning " + v1alpha1.ReasonReplicaFailure))
 
 		By("raising the quota")

@@ -21,12 +21,12 @@ func rejectedPods(c *appsv1.DeploymentCondition) string {
 // explainQuota replaces the used amount in a quota's rejection, because it changes with every pod in the namespace.
 // It returns any other message unchanged.
 func explainQuota(rejection string) string {
-	return exceededQuota.ReplaceAllString(rejection, "$1 has too little left ($2, $3)")
+	return exceededQuota.ReplaceAllString(rejection, "quota $1 has too little left ($2, $3)")
 }
 
 var (
 	// rejectedObject matches the beginning of a rejection, with a pod name that changes at each attempt.
 	rejectedObject = regexp.MustCompile(`^(?:Failed to create new replica set "[^"]*": )?(?:\S+ "[^"]*" is (?:forbidden|invalid): )?`)
 	// exceededQuota matches the API server's message for a request that does not fit into a quota.
-	exceededQuota = regexp.MustCompile(`(exceeded quota: [^,]+), (requested: \S+), used: \S+, (limited: \S+)`)
+	exceededQuota = regexp.MustCompile(`exceeded quota: ([^,]+), (requested: \S+), used: \S+, (limited: \S+)`)
 )

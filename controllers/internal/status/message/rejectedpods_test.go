@@ -12,7 +12,7 @@ import (
 
 // The message explains why pods cannot be created, and omits the parts that change at each attempt.
 func TestRejectedPodsMessageIsStable(t *testing.T) {
-	const quota = `exceeded quota: few has too little left (requested: pods=1, limited: pods=0)`
+	const quota = `quota few has too little left (requested: pods=1, limited: pods=0)`
 	rejected := func(conditionType appsv1.DeploymentConditionType, status corev1.ConditionStatus, reason, message string) func(*appsv1.Deployment) {
 		return func(d *appsv1.Deployment) {
 			fixture.WithCondition(conditionType, status, reason)(d)

@@ -54,8 +54,7 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 func denialMessage(result *outcome.Result, explanation string) string {
 	denied := describeRequest(result) + " is forbidden"
 	if quota := exceededQuota.FindStringSubmatch(outcome.ServerMessage(result.Err)); quota != nil {
-		name := strings.TrimPrefix(quota[1], "exceeded quota: ")
-		return printable.Line(fmt.Sprintf("%s by quota %s, which has too little left (%s, %s)", denied, name, quota[2], quota[3]), maxQuoted)
+		return printable.Line(fmt.Sprintf("%s by quota %s, which has too little left (%s, %s)", denied, quota[1], quota[2], quota[3]), maxQuoted)
 	}
 	if _, isByAdmission := outcome.Denial(result.Err); isByAdmission {
 		denied += cause(result.Err)
