@@ -23,7 +23,7 @@ var _ = Describe("With admission control on the children, the operator", func() 
 		eventuallyDryRun(ctx, MatchError(ContainSubstring("exceeded quota")))
 
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beForbidden("Deployment", "exceeded quota: few"))
+		Eventually(ctx, application).Should(beForbidden("Deployment", "by quota few, which has too little left"))
 		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		By("raising the quota")

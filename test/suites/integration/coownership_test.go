@@ -35,20 +35,20 @@ spec:
 	})
 
 	It("is shared when the other manager set it first", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1}")
+		given(ctx, "{image: registry.example/web:1, hotfixPolicy: Share}")
 		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3}}")
 
-		given(ctx, "{image: registry.example/web:1, replicas: 3}")
+		given(ctx, "{image: registry.example/web:1, replicas: 3, hotfixPolicy: Share}")
 		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(replicasField))
 		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(replicasField))
 	})
 
 	It("becomes a conflict when the spec changes the shared value", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1}")
+		given(ctx, "{image: registry.example/web:1, hotfixPolicy: Share}")
 		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3}}")
-		given(ctx, "{image: registry.example/web:1, replicas: 3}")
+		given(ctx, "{image: registry.example/web:1, replicas: 3, hotfixPolicy: Share}")
 
-		write(ctx, "{image: registry.example/web:1, replicas: 4}")
+		write(ctx, "{image: registry.example/web:1, replicas: 4, hotfixPolicy: Share}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl-edit", byUpdate)))
 		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 	})

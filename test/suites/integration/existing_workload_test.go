@@ -50,7 +50,7 @@ var _ = Describe("An existing workload with its own names and labels", func() {
 		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 
 		By("setting the selector and the container name, as the message advises")
-		given(ctx, "{"+catalogSpec+", "+catalogSelector+"}")
+		given(ctx, "{"+catalogSpec+", "+catalogSelector+", hotfixPolicy: Share}")
 		after := mustGet(ctx, deployment)
 		Expect(after).To(beControlledBy(mustGet(ctx, application)))
 		Expect(after.Generation).To(Equal(before.Generation), "the adoption should cause no rollout")

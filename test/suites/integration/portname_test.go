@@ -24,11 +24,11 @@ var _ = Describe("The name of spec.port", func() {
 		Eventually(ctx, application).Should(haveConflicts(conflict))
 
 		By("switching to Yield, which keeps the port's name in both children and applies the rest of the Service")
-		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, portName: '', conflictPolicy: Yield}")
+		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, portName: '', conflictPolicy: Yield, serviceLabels: {team: shop}}")
 		Eventually(ctx, application).Should(HaveField("Status.Message",
 			And(ContainSubstring("Deployment web is not updated until the Service can follow"),
 				ContainSubstring("that conflictPolicy Yield leaves"))))
-		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
+		Expect(mustGet(ctx, service).Labels).To(HaveKeyWithValue("team", "shop"))
 		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "metrics")))
 
 		By("removing the other manager's port")

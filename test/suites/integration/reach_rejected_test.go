@@ -47,7 +47,7 @@ var _ = Describe("A Service update that the API server rejects", func() {
 			return env.Client.Update(ctx, live, client.DryRunAll)
 		}).Should(MatchError(ContainSubstring("exceeded quota")))
 		write(ctx, "{image: registry.example/web:2, port: 8080, portName: http, expose: LoadBalancer}")
-		Eventually(ctx, application).Should(beForbidden("Service", "exceeded quota: few"))
+		Eventually(ctx, application).Should(beForbidden("Service", "by quota few, which has too little left"))
 
 		By("raising the quota")
 		setQuota("5")

@@ -62,7 +62,7 @@ var _ = Describe("kubectl", func() {
 			explained = kubectl(ctx, "", "explain", "appl.spec").stdout
 			return explained
 		}).Should(ContainSubstring("\n      replicas: 3\n      port: 8080\n"))
-		Expect(explained).To(ContainSubstring("\n    - Share (default): "))
+		Expect(explained).To(ContainSubstring("\n    - No policy: "))
 		Expect(explained).NotTo(MatchRegexp(`\n    \S.{0,40}\n    \S{1,30}\s`), "a line should not end while the next word fits")
 	})
 
