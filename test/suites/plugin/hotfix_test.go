@@ -173,7 +173,7 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		awaitConflicts(ctx)
 		Expect(listConflicts(ctx, "web")).To(
 			ConsistOf(And(HaveField("Live", HaveKeyWithValue("value", "z")), HaveField("Wanted", HaveKeyWithValue("value", "x")))))
-		Expect(succeeds(ctx, "take", "web", "--all", "--yes")).To(showChange(`env[name="L"]`, `{"name":"L","value":"z"}`, `{"name":"L","value":"x"}`))
+		Expect(succeeds(ctx, "take", "web", "--all", "--yes", "--redact=false")).To(showChange(`env[name="L"]`, `{"name":"L","value":"z"}`, `{"name":"L","value":"x"}`))
 		Eventually(ctx, theContainer).Should(HaveField("Env", Equal([]corev1.EnvVar{{Name: "L", Value: "x"}})))
 	})
 })

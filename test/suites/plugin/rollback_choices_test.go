@@ -44,7 +44,7 @@ func (j rollbackJourney) play(ctx context.Context, p *personOnCall) {
 	wanted := cmp.Or(j.wanted, goodRelease)
 	p.transcript = ""
 
-	r := p.run(ctx, p.command("application rollback NAME --yes"))
+	r := p.run(ctx, p.command("application rollback NAME --yes --redact=false"))
 	_, offer, _ := strings.Cut(r.stdout+r.stderr, j.choice)
 	p.Expect(commandsIn(offer)).NotTo(BeEmpty(), "no command follows the condition %q", j.choice)
 	command := p.firstChoice(ctx, offer)

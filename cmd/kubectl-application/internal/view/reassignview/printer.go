@@ -14,7 +14,7 @@ import (
 // Printer prints plans to the standard output of a factory.
 type Printer struct {
 	Factory *cli.Factory
-	// Redact hides the values of environment variables.
+	// Redact hides the values that may be secret.
 	Redact bool
 }
 

@@ -18,8 +18,8 @@ const (
 var runnerCommand = regexp.MustCompile(`##(\w*\[)`)
 
 // asText escapes a text from the cluster, so that it acts on neither a terminal nor a CI runner. It must not begin a line.
-func asText(text string) string {
-	return runnerCommand.ReplaceAllString(printable.Text(text), `#\#$1`)
+func (p *Progress) asText(text string) string {
+	return runnerCommand.ReplaceAllString(printable.Text(p.Quotes.Hide(text)), `#\#$1`)
 }
 
 // Log prints the last lines of a container's log. isCut is set if further lines follow them.
@@ -31,9 +31,9 @@ func (p *Progress) Log(pod, container string, lines []string, isCut bool) {
 	case len(lines) == 0:
 		predicate = "is empty."
 	}
-	p.ErrOut.Messagef("The log of container %s in pod %s %s", asText(container), asText(pod), predicate)
+	p.ErrOut.Messagef("The log of container %s in pod %s %s", p.asText(container), p.asText(pod), predicate)
 	for _, line := range lines {
-		p.ErrOut.Line(logPrefix + asText(printable.Line(line, maxLogLine)))
+		p.ErrOut.Line(logPrefix + p.asText(printable.Line(line, maxLogLine)))
 	}
 }
 

@@ -25,7 +25,7 @@ func (p *Progress) showVerdict(v wait.Verdict) {
 	}
 	p.showStep(v.Counts)
 	p.beginParagraph(p.Out)
-	p.Out.Text(asText(strings.ToUpper(message[:1]) + message[1:]))
+	p.Out.Text(p.asText(strings.ToUpper(message[:1]) + message[1:]))
 }
 
 func (p *Progress) showStep(message string) {
@@ -38,14 +38,14 @@ func (p *Progress) showStep(message string) {
 		p.Out.Textf("Waiting for %s:", p)
 		p.isListOpen = true
 	}
-	p.Out.Hanging("  ", "    ", asLine(p.inProgress.withoutRepeats(message)))
+	p.Out.Hanging("  ", "    ", p.asLine(p.inProgress.withoutRepeats(message)))
 }
 
 func (p *Progress) showPod(screen cli.Screen, pod wait.PodFailure) {
 	p.beginParagraph(screen)
-	screen.Hanging("", "  ", asText(pod.Heading))
+	screen.Hanging("", "  ", p.asText(pod.Heading))
 	for _, detail := range pod.Details {
-		screen.Detail(asLine(p.inProgress.withoutRepeats(detail)))
+		screen.Detail(p.asLine(p.inProgress.withoutRepeats(detail)))
 	}
 }
 
@@ -58,14 +58,14 @@ func (p *Progress) showFailure(result string, v wait.Verdict, pods []wait.PodFai
 	}
 	p.beginParagraph(p.ErrOut)
 	p.ErrOut.Text(strings.TrimSpace(fmt.Sprintf("error: %s %s: %s", p, result, v.Timeout)))
-	p.ErrOut.Detail(asLine(cmp.Or(v.Brief, v.Message)))
+	p.ErrOut.Detail(p.asLine(cmp.Or(v.Brief, v.Message)))
 	if v.Timeout == "" {
 		return
 	}
 
 	// A timeout alone names no cause, and the pods' details may have left the screen.
 	for _, pod := range pods {
-		p.ErrOut.Hanging("  ", "    ", asText(pod.Heading))
+		p.ErrOut.Hanging("  ", "    ", p.asText(pod.Heading))
 	}
 }
 
@@ -78,9 +78,9 @@ func (p *Progress) beginParagraph(screen cli.Screen) {
 }
 
 // asLine is like asText, for a text that begins a line.
-func asLine(text string) string {
+func (p *Progress) asLine(text string) string {
 	if strings.HasPrefix(strings.TrimSpace(text), "::") {
-		return logPrefix + asText(text)
+		return logPrefix + p.asText(text)
 	}
-	return asText(text)
+	return p.asText(text)
 }

@@ -18,7 +18,7 @@ import (
 // HotfixError says that a rollback needs no change of the spec, because other managers have overwritten the spec's values.
 // Their change may be a reaction to a bad release, the user's own rollback or a mistake, so the error has a command for each case.
 type HotfixError struct {
-	// Redact hides the values of environment variables. It is set at first, because the error can end up in a job's log.
+	// Redact hides the values that may be secret. It is set at first, because the error can end up in a job's log.
 	Redact bool
 
 	plan *Plan
