@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -183,4 +184,25 @@ var _ = Describe("The wait command", withControllers, func() {
 		proxy.Clear()
 		Eventually(ctx, session).Should(gexec.Exit(0))
 	})
+})
+
+var _ = It("The wait command fails for a file until it is applied, but accepts another spelling and another count", withControllers, func(ctx SpecContext) {
+	const running = "{image: 'a:1', replicas: 2, args: [first], resources: {requests: {cpu: '0.5', memory: 1024Mi}}}"
+	waitFor := func(spec string, flags ...string) result {
+		return plugin(ctx, append([]string{"wait", "--filename=" + writeFile(manifest(spec))}, flags...)...)
+	}
+	applySpec(ctx, running)
+	respelt := waitFor("{image: 'a:1', replicas: 5, args: [first], resources: {requests: {cpu: 500m, memory: 1Gi}}}")
+	Expect(respelt.code).To(BeZero(), respelt.stderr)
+
+	next := strings.Replace(running, "first", "second", 1)
+	r := waitFor(next, "--rollback-on-failure")
+	Expect(r.code).To(Equal(1))
+	Expect(r.stderr).To(And(ContainSubstring("differs from the file at .spec.args"), ContainSubstring("was not rolled back")))
+	Expect(r.stdout).NotTo(ContainSubstring("has rolled out"))
+	Expect(theApplication(ctx).Generation).To(BeEquivalentTo(1))
+
+	applySpec(ctx, next)
+	Expect(waitFor(next).code).To(BeZero())
+	Expect(theContainer(ctx).Args).To(ConsistOf("second"))
 })
