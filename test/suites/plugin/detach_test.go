@@ -127,7 +127,7 @@ var _ = DescribeTable("The manual detaches each kind of child with its hotfix, s
 	Entry("under Server-Side Apply", serverSide),
 )
 
-var _ = It("A release that replaces children by manifests without detaching them gets warnings, and passes", withControllers, func(ctx SpecContext) {
+var _ = It("A release that replaces children by manifests without detaching them gets warnings, and fails until it is repeated", withControllers, func(ctx SpecContext) {
 	const warning = "although your files declare it"
 	enableRoutes(ctx)
 	applyFile(ctx, clientSide, specWithChildren(detachables...))
@@ -163,13 +163,30 @@ var _ = It("A release that replaces children by manifests without detaching them
 
 	By("releasing")
 	mustKubectl(ctx, "apply", replacements, application)
+	Expect(plugin(ctx, "wait", application, replacements).code).To(Equal(1), "right after the apply")
 	Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonFieldsRemoved).Should(And(HaveLen(4), HaveEach(HaveField("Type", "Normal"))))
-	waited := plugin(ctx, "wait", application, replacements)
+	failed := plugin(ctx, "wait", application, replacements, "--rollback-on-failure", "--stable-for=0")
+	Expect(failed.code).To(Equal(1))
+	Expect(failed.stdout).NotTo(ContainSubstring("has rolled out"))
+	for _, child := range detachables {
+		Expect(failed.stderr).To(MatchRegexp("the operator has deleted .*%s/web.*, which your files declare", strings.ToLower(child.kind)))
+	}
+	Expect(failed.stderr).To(ContainSubstring("apply your files again"))
+
+	By("waiting for files whose other objects a later step creates")
+	waited := plugin(ctx, "wait", application, unrelated)
 	Expect(waited.code).To(BeZero(), waited.stderr)
 	for _, child := range detachables {
 		Expect(waited.stderr).To(ContainSubstring("The operator deleted %s web", child.kind))
 	}
 	Expect(runHere(ctx, "kubectl get httproutes,services,hpa,pdb --output=name")).To(BeEmpty())
+
+	By("applying the files again")
+	mustKubectl(ctx, "apply", replacements, application)
+	waited = plugin(ctx, "wait", application, replacements)
+	Expect(waited.code).To(BeZero(), waited.stderr)
+	Expect(pasteOnlyCommand(ctx, failed.stderr).code).To(BeZero())
+	Eventually(ctx, readyEndpoints).Should(HaveKey("web/app"))
 })
 
 var _ = DescribeTable("A preview warns about a declared Service that has its own name, and about a declared budget, in",
