@@ -138,6 +138,20 @@ var _ = Describe("The owners command", suite.Core, func() {
 		}
 	})
 
+	It("hides the data of a Secret with each filter and format, unless --redact=false is given", func(ctx SpecContext) {
+		const encoded = "czNjcjN0"
+		kubectlInNamespace(ctx, "{apiVersion: v1, kind: Secret, metadata: {name: pool}, data: {password: "+encoded+"}}", "apply", "--filename=-")
+		file := writeFile(kubectlInNamespace(ctx, "", "get", "secrets", "--output=yaml", "--show-managed-fields"))
+		for _, source := range []string{"secret/pool", "--filename=" + file, "--type=secrets"} {
+			for _, view := range []string{"--output=json", "--output=yaml --field=.data", "--output=json --manager=kubectl*", "--field=.data.password"} {
+				args := append([]string{"owners", source}, strings.Fields(view)...)
+				Expect(succeeds(ctx, args...)).To(And(ContainSubstring("password"), Not(ContainSubstring(encoded))), "%v", args)
+			}
+		}
+		Expect(succeeds(ctx, "owners", "secret/pool", "--output=html", "--field=.data")).NotTo(ContainSubstring(encoded))
+		Expect(succeeds(ctx, "owners", "secret/pool", "--redact=false")).To(ContainSubstring(encoded))
+	})
+
 	It("prints an error with the next step if it cannot read the object", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		for _, test := range []struct {

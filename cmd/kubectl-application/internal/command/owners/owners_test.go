@@ -73,12 +73,14 @@ func TestOutputFormatsMatchGoldenFiles(t *testing.T) {
 	}
 }
 
-func TestOnlyHTMLIsRedactedByDefault(t *testing.T) {
+func TestSecretIsRedactedByDefault(t *testing.T) {
 	const secret = "czNjcjN0"
 	for args, hidden := range map[string]bool{
-		"":                             false,
+		"":                             true,
+		"--redact=false":               false,
 		"--redact":                     true,
-		"--output=json":                false,
+		"--output=json":                true,
+		"--output=json --redact=false": false,
 		"--output=json --redact":       true,
 		"--output=yaml --redact":       true,
 		"--output=html":                true,
