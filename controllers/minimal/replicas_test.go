@@ -3,9 +3,11 @@ package minimal
 // These tests need the field replicas. Delete this file if your spec has no such field.
 
 import (
+	"context"
 	"testing"
 
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -45,6 +47,63 @@ func TestReleaseWaitsUntilTheSpecLeavesTheCountToAnAutoscaler(t *testing.T) {
 	f.reconcile()
 	f.want(view{Image: "web:2", Synced: "True/Synced"})
 	f.wantReplicas(5)
+}
+
+func TestScaleToZeroBlocksReleasesUntilItIsKeptOrUndone(t *testing.T) {
+	for name, end := range map[string]func(*fixture){
+		"kept":   func(f *fixture) { f.editSpec(`{"replicas": 0}`) },
+		"undone": func(f *fixture) { f.scale("kubectl", 2) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, `{"image": "web:1", "replicas": 2}`)
+			f.reconcile()
+			f.scale("kubectl", 0)
+			f.editSpec(`{"image": "web:2"}`)
+			f.reconcile()
+			f.want(view{Image: "web:1", Synced: "False/FieldConflict", Conflicts: []shownConflict{countConflict("")}})
+			f.wantReplicas(0)
+
+			end(f)
+			f.reconcile()
+			f.want(view{Image: "web:2", Synced: "True/Synced"})
+
+			f.editSpec(`{"image": "web:3", "replicas": 3}`)
+			f.reconcile()
+			f.want(view{Image: "web:3", Synced: "True/Synced"})
+			f.wantReplicas(3)
+		})
+	}
+}
+
+// scalingClient scales the workload to zero right before an apply, so that the reconciler has read an outdated count.
+type scalingClient struct {
+	client.Client
+
+	f *fixture
+}
+
+func (c scalingClient) Apply(ctx context.Context, desired runtime.ApplyConfiguration, options ...client.ApplyOption) error {
+	c.f.scale("kubectl", 0)
+	return c.Client.Apply(ctx, desired, options...)
+}
+
+func TestOverlappingReconcileKeepsAScaleToZero(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "replicas": 2}`)
+	f.reconcile()
+	f.reconciler.Client = scalingClient{Client: admin, f: f}
+	if result, err := f.tryReconcile(); err != nil || result.IsZero() {
+		t.Errorf("the reconcile returned %+v and the error %v, want a retry and no error", result, err)
+	}
+	f.wantReplicas(0)
+	f.want(view{Image: "web:1", Synced: "True/Synced"})
+}
+
+func TestConflictNamesTheManagerOfAPatchedZero(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "replicas": 2}`)
+	f.reconcile()
+	f.patch("kubectl-patch", f.workload(), `{"spec": {"replicas": 0}}`)
+	f.reconcile()
+	f.want(view{Image: "web:1", Synced: "False/FieldConflict", Conflicts: []shownConflict{countConflict("kubectl-patch")}})
 }
 
 func TestStatusListsConflictsInAStableOrder(t *testing.T) {
