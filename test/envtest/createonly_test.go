@@ -210,6 +210,62 @@ func TestStaleReadNeverReplacesACreateOnlyValue(t *testing.T) {
 	wantRejection(ssa.CreateOnly(labeled, fieldpath.MakePathOrDie("data", "password")), showing(old))
 }
 
+func TestCacheThatStripsDataNeverReplacesACreateOnlyValue(t *testing.T) {
+	labeled := func(key string) *corev1ac.SecretApplyConfiguration {
+		return generated("data", key).WithLabels(map[string]string{"new": "label"})
+	}
+	data := fieldpath.MakePathOrDie("data")
+	for name, c := range map[string]struct {
+		next                         runtime.ApplyConfiguration
+		isOrphan, lacksManagedFields bool
+	}{
+		"a marked key":                 {next: ssa.CreateOnly(labeled("password"), fieldpath.MakePathOrDie("data", "password"))},
+		"a key that has left the data": {next: ssa.CreateOnly(labeled("token"), data)},
+		"an adopted Secret":            {next: ssa.CreateOnly(labeled("password")), isOrphan: true},
+		"no managedFields either":      {next: ssa.CreateOnly(labeled("password"), data), lacksManagedFields: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, o := newFamily(t), ssa.Options{Adopt: true}
+			live := f.mustApplySet(passwordOnce(), o, "a=Created", "apply a").Children[0].Object.(*corev1.Secret)
+			if c.isOrphan {
+				f.edit("collector", live, func() { live.OwnerReferences = nil })
+			}
+			want := f.secretData()
+			f.readThrough(func(object client.Object) error {
+				object.(*corev1.Secret).Data = nil
+				if c.lacksManagedFields {
+					object.SetManagedFields(nil)
+				}
+				return nil
+			})
+			if _, err := f.applySet(setOf(c.next), o, "a="); err == nil || !strings.Contains(err.Error(), "cache") {
+				t.Errorf("got error %v, want one that names the cache", err)
+			}
+			f.wantSecretData(want)
+
+			f.readThrough(func(client.Object) error { return nil })
+			f.mustApplySet(setOf(c.next), o, "a=Configured", "apply a")
+			if got := f.secretData()["password"]; got != want["password"] {
+				t.Errorf("with a whole cache, got the password %q, want %q", got, want["password"])
+			}
+		})
+	}
+}
+
+func TestEmptiedCreateOnlyKeyStaysAndADeletedOneReturns(t *testing.T) {
+	f, o := newFamily(t), ssa.Options{}
+	live := f.mustApplySet(passwordOnce(), o, "a=Created", "apply a").Children[0].Object.(*corev1.Secret)
+	f.edit(rival, live, func() { live.Data = nil })
+	f.mustApplySet(passwordOnce(), o, "a=Configured", "apply a")
+	if f.secretData()["password"] == "" {
+		t.Error("the deleted password was not generated again")
+	}
+
+	f.edit(rival, live, func() { live.Data["password"] = []byte{} })
+	f.mustApplySet(passwordOnce(), o, "a=Configured", "apply a")
+	f.wantSecretData(map[string]string{"password": ""})
+}
+
 func TestApplyKeepsCreateOnlyValues(t *testing.T) {
 	f := newFamily(t)
 	var live client.Object
