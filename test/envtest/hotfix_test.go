@@ -78,6 +78,31 @@ func TestOnlyAnEndedHotfixOfAnInteractiveClientIsAbsorbed(t *testing.T) {
 	}
 }
 
+func TestAbsorbHotfixesWithoutAnAPIReaderWritesNothing(t *testing.T) {
+	f := newFamily(t)
+	absorb := ssa.Options{AbsorbHotfixes: true}
+	f.release(settings("a", "bad"), ssa.Options{})
+	f.editSettings("kubectl-edit", "a", "good")
+	live := &corev1.ConfigMap{ObjectMeta: f.meta("a", nil)}
+	f.read(live)
+	outdated := settings("a", "good").WithNamespace(f.owner.GetNamespace())
+	f.writes = nil
+
+	_, ofApply := f.applier.Apply(t.Context(), outdated, live, absorb)
+	_, ofApplySet := f.applier.ApplySet(t.Context(), f.owner, setOf(outdated), absorb)
+	for call, err := range map[string]error{"Apply": ofApply, "ApplySet": ofApplySet} {
+		if err == nil || !strings.Contains(err.Error(), "Applier.APIReader") {
+			t.Errorf("%s returned %v, want an error that names Applier.APIReader", call, err)
+		}
+	}
+	f.wantWrites()
+
+	f.applier.APIReader = admin
+	f.release(outdated, absorb)
+	f.release(settings("a", "next"), absorb)
+	f.wantSettings("a", "next")
+}
+
 func TestOutdatedOwnerEndsNoHotfix(t *testing.T) {
 	for name, change := range map[string]func(*family, *corev1.ServiceAccount){
 		"edited": func(f *family, owner *corev1.ServiceAccount) {
@@ -106,6 +131,7 @@ func TestOutdatedOwnerEndsNoHotfix(t *testing.T) {
 
 func TestOwnerIsConfirmedOnlyWhenAbsorbHotfixesEndsAClaim(t *testing.T) {
 	f := newFamily(t)
+	f.applier.APIReader = admin
 	absorb := ssa.Options{AbsorbHotfixes: true}
 	object := f.release(settings("a", "1"), absorb).Object.(*corev1.ConfigMap)
 	f.edit("kubectl-edit", object, func() { object.Data["added"] = "by hand" })
@@ -130,6 +156,7 @@ func TestRemainingNamesAnAtomicFieldWhoseUndoneEditWouldKeepBlocking(t *testing.
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFamily(t)
+			f.applier.APIReader = admin
 			allow := func(number int32) ssa.Result {
 				port := networkingv1ac.NetworkPolicyPort().WithPort(intstr.FromInt32(number))
 				port.Protocol = c.protocol
@@ -159,6 +186,7 @@ func TestRotatedCreateOnlyValueIsNoEndedHotfix(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFamily(t)
+			f.applier.APIReader = admin
 			absorb := ssa.Options{AbsorbHotfixes: true}
 			generated := ssa.CreateOnly(settings("a", "generated"), fieldpath.MakePathOrDie("data", "key"))
 			f.release(generated, absorb)
@@ -173,6 +201,7 @@ func TestRotatedCreateOnlyValueIsNoEndedHotfix(t *testing.T) {
 
 func TestConditionAdvisesNoEditOfAControllersField(t *testing.T) {
 	f := newFamily(t)
+	f.applier.APIReader = admin
 	absorb := ssa.Options{AbsorbHotfixes: true}
 	f.release(settings("a", "1"), absorb)
 	f.editSettings("canary", "a", "2")

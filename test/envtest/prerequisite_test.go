@@ -46,6 +46,7 @@ func (f *family) wantChecksum(want string) {
 
 func TestWorkloadWaitsForAnEditedPrerequisite(t *testing.T) {
 	f := withConfiguredWorkload(t)
+	f.applier.APIReader = admin
 	absorb := ssa.Options{AbsorbHotfixes: true}
 	f.editSettings("kubectl-edit", "a", "hotfix")
 	result := f.mustApplySet(configuredWorkload("2"), absorb, "other=Configured a=Blocked web=Blocked", "apply other")

@@ -34,7 +34,7 @@ func run() error {
 	if err != nil {
 		return fmt.Errorf("creating the manager: %w", err)
 	}
-	if err := controller.NewReconciler(mgr.GetClient()).SetupWithManager(mgr); err != nil {
+	if err := controller.NewReconciler(mgr.GetClient(), mgr.GetAPIReader()).SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("creating the controller: %w", err)
 	}
 	return mgr.Start(ctrl.SetupSignalHandler())

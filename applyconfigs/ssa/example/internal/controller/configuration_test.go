@@ -25,7 +25,7 @@ func testConfigurations(t *testing.T, setUp func(*testing.T, string) *fixture) {
 	}
 	running := func(t *testing.T, name string) (*fixture, *Reconciler) {
 		f := setUp(t, name)
-		r := NewReconciler(f.client)
+		r := NewReconciler(f.client, f.client)
 		f.release(r, inZone("UTC"))
 		return f, r
 	}

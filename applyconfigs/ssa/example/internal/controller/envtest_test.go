@@ -45,12 +45,12 @@ func TestWithAPIServer(t *testing.T) {
 
 	t.Run("sends no request for a Store at rest", func(t *testing.T) {
 		f := setUp(t, "resting")
-		f.Expect(f.reconcile(NewReconciler(admin))).To(Succeed())
+		f.Expect(f.reconcile(NewReconciler(admin, admin))).To(Succeed())
 		expectNoOps(f, operator)
 	})
 
 	t.Run("reports a change of an immutable field and does not retry it", func(t *testing.T) {
-		f, r := setUp(t, "resized"), NewReconciler(admin)
+		f, r := setUp(t, "resized"), NewReconciler(admin, admin)
 		f.Expect(f.reconcile(r)).To(Succeed())
 
 		edit(f, &storev1.Store{}, func(store *storev1.Store) { store.Spec.Storage = resource.MustParse("2Gi") })
@@ -60,7 +60,7 @@ func TestWithAPIServer(t *testing.T) {
 	})
 
 	t.Run("keeps the old ConfigMap until the rollout ends", func(t *testing.T) {
-		f, r := setUp(t, "rolling"), NewReconciler(admin)
+		f, r := setUp(t, "rolling"), NewReconciler(admin, admin)
 		f.Expect(f.reconcile(r)).To(Succeed())
 		finishRollout(f)
 		old, next := get(f, &storev1.Store{}).Spec.Config, map[string]string{"TZ": "CET"}
@@ -95,7 +95,7 @@ func TestWithAPIServer(t *testing.T) {
 		store.Status.ReadyReplicas = 7
 		f.Expect(admin.Status().Update(t.Context(), store, client.FieldOwner("dashboard"))).To(Succeed())
 
-		f.Expect(f.reconcile(NewReconciler(admin))).To(MatchError(And(ContainSubstring("readyReplicas"), ContainSubstring("dashboard"))))
+		f.Expect(f.reconcile(NewReconciler(admin, admin))).To(MatchError(And(ContainSubstring("readyReplicas"), ContainSubstring("dashboard"))))
 	})
 
 	t.Run("takes over from the CreateOrUpdate release", func(t *testing.T) {
@@ -113,7 +113,7 @@ func TestWithAPIServer(t *testing.T) {
 
 		// The upgrade changes no pod template, so it restarts no pod. The generation would also show a reverted change.
 		mgr, stop := startManager(f, operator, logr.Discard())
-		f.Expect(NewReconciler(mgr.GetClient()).SetupWithManager(mgr)).To(Succeed())
+		f.Expect(NewReconciler(mgr.GetClient(), mgr.GetAPIReader()).SetupWithManager(mgr)).To(Succeed())
 		f.Eventually(status).Should(HaveField("Conditions", ConsistOf(HaveField("Status", metav1.ConditionTrue))))
 		after := get(f, &appsv1.StatefulSet{})
 		f.Expect(after.Spec.Template).To(Equal(before.Spec.Template))
@@ -154,7 +154,7 @@ func expectNoOps(f *fixture, operator *rest.Config) {
 	requests, recorded := &requestLog{}, rest.CopyConfig(operator)
 	recorded.Wrap(requests.wrap)
 	mgr, _ := startManager(f, recorded, logr.Discard())
-	r := NewReconciler(mgr.GetClient())
+	r := NewReconciler(mgr.GetClient(), mgr.GetAPIReader())
 
 	// The first reconcile fills the cache. It also applies the StatefulSet once, because only the API server knows the
 	// defaults that it adds to volumeClaimTemplates.

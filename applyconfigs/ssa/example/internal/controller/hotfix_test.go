@@ -80,7 +80,7 @@ func testHotfixes(t *testing.T, setUp func(*testing.T, string) *fixture, operato
 // firstRelease releases the image store:1.
 func firstRelease(f *fixture) (*fixture, *Reconciler) {
 	f.t.Helper()
-	r := NewReconciler(f.client)
+	r := NewReconciler(f.client, f.client)
 	f.release(r, withImage("store:1"))
 	return f, r
 }

@@ -45,7 +45,7 @@ func testLaggingCache(t *testing.T, admin client.WithWatch, operator *rest.Confi
 	log, lagging := gbytes.NewBuffer(), rest.CopyConfig(operator)
 	lagging.Wrap(delayChildEvents)
 	mgr, _ := startManager(f, lagging, funcr.New(func(_, line string) { fmt.Fprintln(log, line) }, funcr.Options{}))
-	f.Expect(NewReconciler(mgr.GetClient()).SetupWithManager(mgr)).To(Succeed())
+	f.Expect(NewReconciler(mgr.GetClient(), mgr.GetAPIReader()).SetupWithManager(mgr)).To(Succeed())
 	f.Eventually(log).Should(gbytes.Say("Starting workers"))
 
 	// The first Store comes alone, because on a busy machine the cache can catch up while the others wait in the queue.

@@ -62,7 +62,7 @@ func testReplacedChildren(t *testing.T, setUp func(*testing.T, string) *fixture,
 		shell.run(f, createSecret+"password=theirs")
 		before := get(f, &corev1.Secret{})
 		for range 2 { // the second reconcile sees the status of the first
-			f.Expect(f.reconcile(NewReconciler(f.client))).To(MatchError(ssa.ErrNotControlled))
+			f.Expect(f.reconcile(NewReconciler(f.client, f.client))).To(MatchError(ssa.ErrNotControlled))
 		}
 		f.Expect(f.client.Get(t.Context(), f.key, &appsv1.StatefulSet{})).To(MatchError(apierrors.IsNotFound, "IsNotFound"))
 		f.Expect(get(f, &corev1.Secret{})).To(Equal(before))
@@ -91,7 +91,7 @@ func testReplacedChildren(t *testing.T, setUp func(*testing.T, string) *fixture,
 		f, _ := firstRelease(setUp(t, "watched"))
 		shell.run(f, createSecret+"password=new"+andReplace)
 		mgr, _ := startManager(f, operator, logr.Discard())
-		f.Expect(NewReconciler(mgr.GetClient()).SetupWithManager(mgr)).To(Succeed())
+		f.Expect(NewReconciler(mgr.GetClient(), mgr.GetAPIReader()).SetupWithManager(mgr)).To(Succeed())
 		setReadyReplicas(f, 1)
 		f.Eventually(func() int32 { return get(f, &storev1.Store{}).Status.ReadyReplicas }).Should(BeEquivalentTo(1))
 

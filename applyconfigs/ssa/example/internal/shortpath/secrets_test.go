@@ -32,6 +32,14 @@ func (c staleClient) Get(_ context.Context, key client.ObjectKey, object client.
 	return nil
 }
 
+// storeReader confirms the Stores of these tests, which are not in the cluster. The UID of each is its name.
+type storeReader struct{ client.Reader }
+
+func (storeReader) Get(_ context.Context, key client.ObjectKey, store client.Object, _ ...client.GetOption) error {
+	store.SetUID(types.UID(key.Name))
+	return nil
+}
+
 // errorOf drops the result, which is not empty after a failed apply.
 func errorOf(_ ssa.Result, err error) error { return err }
 
@@ -40,7 +48,9 @@ func TestRecipesForSecretsLoseNoPassword(t *testing.T) {
 		t.Skip("needs the binaries in KUBEBUILDER_ASSETS")
 	}
 	admin, _, _ := start(t)
-	applierOf := func(c client.Client) *ssa.Applier { return &ssa.Applier{Client: c, FieldManager: "store-operator"} }
+	applierOf := func(c client.Client) *ssa.Applier {
+		return &ssa.Applier{Client: c, APIReader: storeReader{}, FieldManager: "store-operator"}
+	}
 	applier := applierOf(admin)
 	run := func(title, name string, steps func(g *WithT, store *storev1.Store, stored func() *corev1.Secret)) {
 		t.Run(title, func(t *testing.T) {
