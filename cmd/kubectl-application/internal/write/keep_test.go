@@ -23,6 +23,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
@@ -88,7 +89,7 @@ func TestKeepCommandReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 		}
 		return nil
 	})
-	changes, err := reassign.KeepSelected(t.Context(), c, s, childtest.Select(childtest.Image), false)
+	changes, err := reassign.KeepSelected(t.Context(), c, shell.Target{}, s, childtest.Select(childtest.Image), false)
 	if err != nil {
 		t.Fatal(err)
 	}
