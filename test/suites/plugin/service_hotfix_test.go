@@ -32,11 +32,14 @@ var _ = Describe("After a hotfix that concerns a Service,", func() {
 		return beforeQuestion
 	}
 
-	DescribeTable("take --remove warns before its question",
+	DescribeTable("take --remove refuses, and with --allow-unreachable warns before its question,",
 		func(ctx SpecContext, script, field string, want OmegaMatcher) {
 			givenAddedParts(ctx)
 			runHere(ctx, script)
-			Expect(remove(ctx, field)).To(want)
+			r := plugin(ctx, "take", "web", "--remove", "--object=deployment", "--field="+field, "--dry-run=server")
+			Expect(r.stderr).To(want)
+			Expect(r.code != 0).To(Equal(strings.Contains(r.stderr, "would lose")), r.stderr)
+			Expect(remove(ctx, field, "--allow-unreachable")).To(want)
 		},
 		Entry("if a second Service targets the port by name", "kubectl expose deployment/web --name=admin --port=80 --target-port=admin",
 			adminPort, ContainSubstring("Service admin would lose its pods")),
@@ -55,7 +58,7 @@ var _ = Describe("After a hotfix that concerns a Service,", func() {
 		allow(ctx, "developer", rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"get", "patch", "create"}})
 		Eventually(func() int { return tryHere(ctx, "kubectl get service/web --as=developer").code }).Should(BeZero())
 		Expect(remove(ctx, containerApp+`.env[name="DEBUG"]`, "--as=developer", "--dry-run=server")).NotTo(ContainSubstring("cannot check"))
-		Expect(remove(ctx, sidecar, "--as=developer")).To(
+		Expect(remove(ctx, sidecar, "--as=developer", "--allow-unreachable")).To(
 			And(ContainSubstring("Service web would lose its pods"), ContainSubstring("cannot check that each Service")))
 	})
 
