@@ -84,18 +84,48 @@ var _ = Describe("After a hotfix that concerns a Service,", func() {
 		Expect(theContainer(ctx).Ports).To(HaveLen(1))
 	})
 
-	DescribeTable("the advice says to copy the restrictions",
-		func(ctx SpecContext, patch string, want OmegaMatcher) {
+	It("keep leaves the type of a private load balancer, and the advised file keeps a recreated Service private", func(ctx SpecContext) {
+		const private = "port: 8080, expose: LoadBalancer, " +
+			"service: {metadata: {annotations: {scheme: internal}}, spec: {loadBalancerSourceRanges: [10.0.0.0/8]}}"
+		givenSynced(ctx, "{image: a:1, port: 8080, expose: ClusterIP}")
+		mustKubectl(ctx, "patch", "service/web",
+			"--patch=metadata: {annotations: {scheme: internal}}\nspec: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8]}")
+		awaitConflicts(ctx)
+		for name, text := range textsBeforeDecision(ctx) {
+			Expect(text).To(MatchRegexp("loadBalancerSourceRanges.*copy those (fields )?to spec.service"), name)
+			Expect(text).NotTo(MatchRegexp("--remove|application keep"), name)
+		}
+		r := plugin(ctx, "keep", "web", "--all", "--yes")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stdout).To(ContainSubstring(".spec.loadBalancerSourceRanges, .metadata.annotations.scheme"))
+		Expect(theApplication(ctx).Generation).To(BeEquivalentTo(1))
+		Expect(plugin(ctx, "conflicts", "web", "--output=json").stdout).NotTo(ContainSubstring("application keep"))
+
+		By("following the advice")
+		givenSynced(ctx, "{image: a:1, "+private+"}")
+		expectNextRelease(ctx, private)
+		mustKubectl(ctx, "delete", "service/web")
+		mustKubectl(ctx, "wait", "--for=create", "service/web")
+		Expect(theService(ctx).Spec.LoadBalancerSourceRanges).To(ConsistOf("10.0.0.0/8"))
+		Expect(theService(ctx).Annotations).To(HaveKeyWithValue("scheme", "internal"))
+	})
+
+	DescribeTable("keep copies the type, and no screen speaks of restrictions,",
+		func(ctx SpecContext, patch string, want corev1.ServiceType) {
 			givenSynced(ctx, "{image: a:1, "+internal+"}")
-			mustKubectl(ctx, "patch", "service/web", "--patch=metadata: {annotations: {scheme: internal}}\nspec: "+patch)
+			mustKubectl(ctx, "patch", "service/web", "--patch="+patch)
 			awaitConflicts(ctx)
 			for name, text := range textsBeforeDecision(ctx) {
-				Expect(text).To(And(want, Not(ContainSubstring("--remove"))), name)
+				Expect(text).NotTo(ContainSubstring("--remove"), name)
+				if name != "the operator's message" || want != corev1.ServiceTypeLoadBalancer {
+					Expect(text).NotTo(ContainSubstring("loadBalancerSourceRanges"), name)
+				}
 			}
+			succeeds(ctx, "keep", "web", "--all", "--yes")
+			Expect(theApplication(ctx).Spec.Expose).To(BeEquivalentTo(want))
 		},
-		Entry("of a load balancer", "{type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8]}",
-			MatchRegexp("annotations and loadBalancerSourceRanges.*copy those to spec.service")),
-		Entry("but not of a node port", "{type: NodePort}", Not(ContainSubstring("loadBalancerSourceRanges"))),
+		Entry("for a public load balancer", "spec: {type: LoadBalancer}", corev1.ServiceTypeLoadBalancer),
+		Entry("for a node port", "metadata: {annotations: {scheme: internal}}\nspec: {type: NodePort}", corev1.ServiceTypeNodePort),
 	)
 
 	It("the screens show both numbers of a changed port, and the JSON has its name", func(ctx SpecContext) {
