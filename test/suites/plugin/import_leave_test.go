@@ -180,3 +180,35 @@ var _ = It("After an adoption from an ApplySet, kubectl apply --prune keeps the 
 	Expect(statusText(ctx)).To(ContainSubstring(advice))
 	Expect(plugin(ctx, "import", "web", "--adopt", "--yes").stderr).To(And(ContainSubstring(advice), Not(ContainSubstring("nothing to do"))))
 })
+
+var _ = DescribeTable("After an adoption, kubectl apply --prune with a selector keeps the objects, and releases the Application,",
+	func(ctx SpecContext, labels string, reappliesOld bool) {
+		sync := func(manifests string) {
+			GinkgoHelper()
+			kubectlInNamespace(ctx, manifests, "apply", "--prune", "--selector=team=shop", "--filename=-",
+				"--prune-allowlist=apps/v1/Deployment", "--prune-allowlist=core/v1/Service")
+		}
+		old := fmt.Sprintf(workload, ", labels: {"+labels+"}")
+		sync(old)
+		deployment, service := theDeployment(ctx), theService(ctx)
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		if reappliesOld {
+			sync(old)
+			succeeds(ctx, "import", "web", "--adopt", "--yes")
+		}
+
+		sync(strings.NewReplacer("\nmetadata:\n", "\nmetadata:\n  labels: {team: shop}\n", "a:1", "a:2").Replace(file))
+		Eventually(ctx, theContainer).Should(HaveField("Image", "a:2"))
+		Expect(theDeployment(ctx).UID).To(Equal(deployment.UID))
+		Expect(theService(ctx).UID).To(Equal(service.UID))
+	},
+	Entry("for plain manifests", "team: shop", false),
+	Entry("for the output of helm template", "team: shop, app.kubernetes.io/managed-by: Helm", false),
+	Entry("if the import is repeated after an apply of the old manifests", "team: shop", true),
+)
+
+var _ = It("An adoption leaves the last applied manifest to an Argo CD that syncs client-side", func(ctx SpecContext) {
+	applyAs(ctx, []string{"--field-manager=argocd-controller"}, fmt.Sprintf(workload, ""))
+	succeeds(ctx, "import", "web", "--adopt", "--yes")
+	Expect(theDeployment(ctx).Annotations).To(HaveKey(corev1.LastAppliedConfigAnnotation))
+})

@@ -133,8 +133,9 @@ var _ = DescribeTable("A running workload is adopted, released and exported, and
 		kubectlInNamespace(ctx, exported.stdout, "apply", trip.mode, "--filename=-")
 		Expect(settledPods()).To(ConsistOf(pods))
 		expectOnlyLosses(ctx, "after the apply of the export", released, nil, exported)
-		Expect(strings.Contains(exported.stderr, "set-last-applied")).To(Equal(trip.isAutoscaled && trip.mode == clientSide))
-		Expect(strings.Contains(exported.stdout, restartedAt)).To(Equal(trip.pinsRestart), "a pinned restart would replace the pods after the next one")
+		Expect(exported.stderr).NotTo(ContainSubstring("set-last-applied"))
+		Expect(strings.Contains(exported.stdout, restartedAt)).To(Equal(trip.pinsRestart && trip.mode == serverSide),
+			"a pinned restart would replace the pods after the next one")
 		Expect(theDeployment(ctx).Labels).NotTo(HaveKey("app.kubernetes.io/instance"), "the selector has another value")
 
 		By("creating the export elsewhere")
@@ -159,6 +160,8 @@ var _ = It("After the export's step for the count, a variable that is deleted fr
 	kubectlInNamespace(ctx, fmt.Sprintf(runningOriginal, "")+hpa, "apply", "--filename=-")
 	scale(ctx, "kube-controller-manager", 3)
 	succeeds(ctx, "import", "web", "--adopt", "--yes")
+	// An adoption by hand leaves the old manifest's record.
+	kubectlInNamespace(ctx, fmt.Sprintf(runningOriginal, ""), "apply", "set-last-applied", "--create-annotation", "--filename=-")
 	exported := exportAndLeave(ctx)
 	Expect(exported.stderr).To(ContainSubstring("a client-side kubectl apply"))
 	edited := regexp.MustCompile(` *- name: OLD\n.*\n`).ReplaceAllString(exported.stdout, "")

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
@@ -108,10 +109,15 @@ func (p *Plan) resumeChild(ctx context.Context, child *children.Child) error {
 	return p.addLive(ctx, child, child.Live)
 }
 
-// hasSteps reports whether a child needs a protection or the consent, or has a former owner.
+// hasSteps reports whether a child needs a protection or the consent, or has a former owner or kubectl's obsolete record.
 func (p *Plan) hasSteps() bool {
 	lacksProtection := len(p.InApplySet) > 0 || slices.ContainsFunc(p.Protections, deploytools.Protection.IsPending)
-	return lacksProtection || len(p.NeedConsent) > 0 || len(p.FormerOwners) > 0
+	return lacksProtection || len(p.NeedConsent) > 0 || len(p.FormerOwners) > 0 || p.HasObsoleteRecord()
+}
+
+// HasObsoleteRecord reports whether the adoption removes kubectl's record of an old manifest.
+func (p *Plan) HasObsoleteRecord() bool {
+	return slices.ContainsFunc(p.Live, func(live *unstructured.Unstructured) bool { return deploytools.HasObsoleteRecord(live) })
 }
 
 // describeStored adds the document of the stored Application to the plan and, for an adoption, its conflicts.

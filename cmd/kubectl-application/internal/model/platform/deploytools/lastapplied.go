@@ -1,6 +1,8 @@
 package deploytools
 
 import (
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -33,4 +35,13 @@ func InAppliedManifest(live metav1.Object) func(fieldpath.Path) bool {
 	return func(path fieldpath.Path) bool {
 		return serverSide.Has(path) || ownership.ValueAt(clientSide, path) != nil
 	}
+}
+
+// HasObsoleteRecord reports whether an adoption must remove kubectl's record of an object's old manifest. With that record,
+// "kubectl apply --prune" deletes the object, and the apply of an export resets its replica count. It stays if another tool tracks
+// the object, because Argo CD applies client-side too. Helm's label alone is from a rendered chart, which kubectl has applied.
+func HasObsoleteRecord(live metav1.Object) bool {
+	_, isRecorded := live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
+	isTracked := IsReleased(live) || slices.ContainsFunc(Of(live), func(t *Tool) bool { return t != Helm })
+	return isRecorded && !isTracked
 }
