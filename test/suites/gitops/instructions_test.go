@@ -168,6 +168,7 @@ func importWithHelmsKeepAnnotation(j *journey) {
 	manifests := shopWith("annotations: {meta.helm.sh/release-name: shop}", "")
 	manifests = strings.Replace(manifests, "metadata: {name: web}", "metadata: {name: web, annotations: {helm.sh/resource-policy: keep}}", 1)
 	e := deployShop(j, withArgoCD, manifests)
+	e.tool.importFlag = "--field-manager=kubectl" // the former release's annotation requires the flag
 	e.Expect(e.importLive()).To(ContainSubstring(warning + "Service web,"))
 	e.Expect(e.deployment().Annotations).To(HaveKeyWithValue("helm.sh/resource-policy", "keep"))
 

@@ -40,10 +40,10 @@ var _ = Describe("If a server-side apply has claimed an empty map of labels or a
 		preview := plugin(ctx, "import", "web")
 		Expect(preview.stdout).To(Equal(usual.stdout))
 		Expect(preview.stderr).To(Equal(usual.stderr))
-		Expect(pluginWithInput(ctx, "n\n", "import", "web", "--adopt").stderr).To(ContainSubstring("Proceed?"))
+		Expect(pluginWithInput(ctx, "n\n", "import", "web", "--adopt", asKubectl).stderr).To(ContainSubstring("Proceed?"))
 		Expect(theService(ctx).ManagedFields).To(Equal(claims), "nothing may change before the confirmation")
 
-		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes", asKubectl)
 		awaitRollout(ctx)
 		Expect(theApplication(ctx).Status.Conflicts).To(BeEmpty())
 		Expect(podUIDs(ctx)).To(ConsistOf(pods))

@@ -3,6 +3,7 @@ package plugin
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -40,12 +41,12 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 	DescribeTable("protects each object before any other change, and says beforehand what to do next",
 		func(ctx SpecContext, manager, metadata string, want map[string]string, advice string) {
 			deployCompanions(ctx, manager, metadata)
-			declined := pluginWithInput(ctx, "n\n", "import", "--all", "--adopt")
+			declined := pluginWithInput(ctx, "n\n", "import", "--all", "--adopt", asKubectl)
 			Expect(declined.stderr).To(MatchRegexp(`(?s)Plan:\n  - Annotate deployment/web, service/front, [^\n]*poddisruptionbudget/web with ".*` +
 				advice + `.*Proceed\?`))
 			Expect(realWrites(auditStart)).To(BeEmpty())
 
-			r := plugin(ctx, "import", "--all", "--adopt", "--yes")
+			r := plugin(ctx, "import", "--all", "--adopt", "--yes", asKubectl)
 			Expect(r.code).To(BeZero(), r.stderr)
 			for key, value := range want {
 				Expect(companions(ctx)).To(haveAnnotation(key, value))
@@ -67,10 +68,36 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 			map[string]string{argoOptions: "Prune=false,Delete=false", argoCompare: "IgnoreExtraneous"}, `--propagation-policy=background`),
 	)
 
+	DescribeTable("is refused without --field-manager, and the named flag lets the tool remove a variable",
+		func(ctx SpecContext, manager, metadata string, previewedCommands int) {
+			asTool := "--field-manager=" + manager
+			old := fmt.Sprintf(workload, metadata)
+			applyAs(ctx, []string{serverSide, asTool}, old)
+			for _, source := range []string{"web", "--all", "--filename=" + writeFile(old)} {
+				refused := plugin(ctx, "import", source, "--adopt", "--yes")
+				Expect(refused.code).To(Equal(1), source)
+				Expect(refused.stdout).To(BeEmpty(), source)
+				Expect(refused.stderr).To(ContainSubstring("repeat the command with "+asTool+" if"), source)
+			}
+			Expect(realWrites(auditStart)).To(BeEmpty())
+			commands := commandsIn(plugin(ctx, "import", "web").stderr)
+			Expect(commands).To(HaveLen(previewedCommands))
+			Expect(commands).NotTo(ContainElement(Not(ContainSubstring(asTool))))
+
+			file := succeeds(ctx, "import", "web", "--adopt", "--yes", asTool)
+			applyAs(ctx, []string{serverSide, asTool}, regexp.MustCompile(` *- name: OLD\n.*\n`).ReplaceAllString(file, ""))
+			Eventually(ctx, theContainer).Should(HaveField("Env", ConsistOf(HaveField("Name", "MODE"))))
+		},
+		Entry("for Helm", "helm", ", "+helmMarks, 0),
+		Entry("for a HelmRelease", "helm-controller", ", "+helmMarks+", labels: {helm.toolkit.fluxcd.io/name: shop}", 0),
+		Entry("for Flux", "kustomize-controller", "", 1),
+		Entry("for Argo CD", "argocd-controller", "", 1),
+	)
+
 	It("appends to Argo CD's sync options, warns that a sync restores them, and causes no conflict if it does", func(ctx SpecContext) {
 		deployCompanions(ctx, "argocd-controller", "annotations: {"+argoOptions+": ServerSideApply=true}")
 		for range 2 {
-			r := plugin(ctx, "import", "web", "--adopt", "--yes")
+			r := plugin(ctx, "import", "web", "--adopt", "--yes", asKubectl)
 			Expect(r.code).To(BeZero(), r.stderr)
 			Expect(r.stderr).To(MatchRegexp(`(?s)Warning: service/front .*first set "` + argoOptions + `: ServerSideApply=true,Prune=false,Delete=false".*Plan:`))
 			Expect(r.stderr).NotTo(ContainSubstring("You can remove"))
@@ -83,7 +110,7 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 
 	It("completes the protection of an earlier release with the command that status prints", func(ctx SpecContext) {
 		deployCompanions(ctx, "argocd-controller", "labels: {app.kubernetes.io/instance: shop}")
-		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).NotTo(ContainSubstring("app.kubernetes.io/instance"))
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes", asKubectl)).NotTo(ContainSubstring("app.kubernetes.io/instance"))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		for _, object := range []string{"apps/v1, kind: Deployment, metadata: {name: web", "v1, kind: Service, metadata: {name: front"} {
 			mustKubectl(ctx, "apply", "--server-side", "--field-manager="+adoptionManager,
@@ -103,16 +130,16 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 
 	It("writes nothing without --adopt, and continues after an interruption that left only the annotation", func(ctx SpecContext) {
 		deployCompanions(ctx, "helm", helmMarks)
-		Expect(succeeds(ctx, "import", "web", "--dry-run=server")).To(ContainSubstring(`"import --adopt"`))
+		Expect(commentBreak.ReplaceAllString(succeeds(ctx, "import", "web", "--dry-run=server"), " ")).To(ContainSubstring(`An adoption by "import"`))
 		Expect(realWrites(auditStart)).To(BeEmpty())
 		mustKubectl(ctx, "annotate", "deployment/web", helmPolicy+"=keep", "--field-manager="+adoptionManager)
-		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).NotTo(ContainSubstring(helmPolicy))
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes", asKubectl)).NotTo(ContainSubstring(helmPolicy))
 		Expect(companions(ctx)).To(haveAnnotation(helmPolicy, "keep"))
 	})
 
 	It("restores the annotation of adopted objects with --all, and leaves later claims alone", func(ctx SpecContext) {
 		deployCompanions(ctx, "helm", helmMarks)
-		succeeds(ctx, "import", "--all", "--adopt", "--yes")
+		succeeds(ctx, "import", "--all", "--adopt", "--yes", asKubectl)
 		mustKubectl(ctx, "annotate", "deployment/web", "pdb/web", helmPolicy+"-")
 		deployCompanions(ctx, "helm", helmMarks)
 		mark, err := env.Audit().Mark()
@@ -135,7 +162,7 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 			return deployment, env.Client.Patch(ctx, deployment, client.RawPatch(types.MergePatchType, []byte("{}")), client.DryRunAll)
 		}).Should(HaveField("Annotations", HaveKey(helmPolicy)))
 
-		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		r := plugin(ctx, "import", "web", "--adopt", "--yes", asKubectl)
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("does not store the annotation"))
 		Expect(realWrites(auditStart)).To(BeEmpty())

@@ -85,7 +85,7 @@ var _ = Describe("Importing typical manifests", withControllers, func() {
 		mark, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
 
-		r := plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=1m")
+		r := plugin(ctx, "import", "--all", "--adopt", "--yes", asKubectl, "--timeout=1m")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stderr).To(And(ContainSubstring("(%d adopted, 0 pending", len(all)), Not(ContainSubstring("Not adopted"))))
 		awaitAllSynced(ctx, len(all))

@@ -42,7 +42,7 @@ var _ = Describe("The import command", func() {
 		Expect(apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "web"}, &v1alpha1.Application{}))).To(BeTrue())
 
 		By("adopting the objects")
-		adopted := plugin(ctx, "import", "deployment/web", "service/web", "--adopt", "--yes")
+		adopted := plugin(ctx, "import", "deployment/web", "service/web", "--adopt", "--yes", asKubectl)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		app := theApplication(ctx)
@@ -79,7 +79,7 @@ var _ = Describe("The import command", func() {
 		manifests := strings.Replace(shop, "  replicas: 2\n", replicas, 1)
 		Expect(kubectl(ctx, manifests+hpa, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		scale(ctx, "kube-controller-manager", 5)
-		adopted := pluginWithInput(ctx, manifests, "import", source, "--adopt", "--yes")
+		adopted := pluginWithInput(ctx, manifests, "import", source, "--adopt", "--yes", asKubectl)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(succeeds(ctx, "export", "web")).NotTo(ContainSubstring("replicas:"))
@@ -109,7 +109,7 @@ var _ = Describe("The import command", func() {
 		}
 		restart("monday")
 		before := theDeployment(ctx).Spec
-		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes")
+		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", asKubectl)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		unwrapped := regexp.MustCompile(`\n *# `).ReplaceAllString(adopted.stdout, " ")
 		Expect(unwrapped).To(And(ContainSubstring("- name: LEVEL\n"), Not(ContainSubstring("monday")),
@@ -177,7 +177,7 @@ var _ = Describe("The import command", func() {
 		}).Should(ContainSubstring("blockOwnerDeletion: true"))
 
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
-		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", "--as=owner")
+		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", asKubectl, "--as=owner")
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
@@ -212,7 +212,7 @@ var _ = Describe("The import command", func() {
 
 	It("adopts nothing, even with --yes, if the adoption would change a value", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
-		r := pluginWithInput(ctx, strings.Replace(shop, "replicas: 2", "replicas: 3", 1), "import", "--filename=-", "--adopt", "--yes")
+		r := pluginWithInput(ctx, strings.Replace(shop, "replicas: 2", "replicas: 3", 1), "import", "--filename=-", "--adopt", "--yes", asKubectl)
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(ContainSubstring(`deployment/web: .spec.replicas has another value, and is owned by "kubectl-client-side-apply" (Update)`),
 			ContainSubstring("nothing was changed, because the adoption would change values")))
@@ -320,7 +320,7 @@ $`
 			Expect(kubectl(ctx, chart, "apply", "--server-side", "--field-manager=helm", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		}
 		apply()
-		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		r := plugin(ctx, "import", "web", "--adopt", "--yes", asKubectl)
 		apply()
 		mustKubectl(ctx, "set", "env", "deployment/web", "--containers=server", "HOTFIX=1")
 		Expect(commandsIn(r.stderr)).To(HaveLen(1))
@@ -435,7 +435,7 @@ $`
 	It("keeps the objects when the adoption is reverted", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		before := []client.Object{theDeployment(ctx), theService(ctx)}
-		Expect(plugin(ctx, "import", "deployment/web", "--adopt", "--yes").code).To(BeZero())
+		Expect(plugin(ctx, "import", "deployment/web", "--adopt", "--yes", asKubectl).code).To(BeZero())
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 
 		By("reverting the commit, as Flux does: the former manifests are applied, and then the Application is pruned")

@@ -77,7 +77,7 @@ var _ = Describe("An import beside another tool", func() {
 			source = "--filename=" + writeFile(threeReplicas)
 		}
 
-		adopted := pluginWithInput(ctx, "y\n", "import", source, "--adopt")
+		adopted := pluginWithInput(ctx, "y\n", "import", source, "--adopt", asKubectl)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		file := selectorComment.ReplaceAllString(adopted.stdout, "")
 		Expect(commentBreak.ReplaceAllString(file, " ")).To(s.file)

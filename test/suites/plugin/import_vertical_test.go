@@ -23,7 +23,7 @@ const (
 var _ = Describe("The preview of an adoption", func() {
 	It("warns of a VerticalPodAutoscaler that would skip the pods, or that the user may not list that kind", func(ctx SpecContext) {
 		preview := func(args ...string) string {
-			return pluginWithInput(ctx, "n\n", append([]string{"import", "web", "--adopt"}, args...)...).stderr
+			return pluginWithInput(ctx, "n\n", append([]string{"import", "web", "--adopt", asKubectl}, args...)...).stderr
 		}
 		isSilent := And(ContainSubstring("No pods will restart"), Not(MatchRegexp("(?i)vertical")))
 		mustKubectl(ctx, "apply", "--filename="+writeFile(shop))
