@@ -94,6 +94,22 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 		Entry("for Argo CD", "argocd-controller", "", 1),
 	)
 
+	DescribeTable("carries the user's own protection to the Application, and back to the manifests", func(ctx SpecContext, manager, key, value string) {
+		asTool := "--field-manager=" + manager
+		applyAs(ctx, []string{serverSide, asTool}, fmt.Sprintf(workload, ", annotations: {"+key+": "+value+"}"))
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes", asTool)
+		Expect(theApplication(ctx).Annotations).To(HaveKeyWithValue(key, value))
+		applyAs(ctx, []string{serverSide, asTool}, file)
+		Expect(theApplication(ctx).Annotations).To(HaveKeyWithValue(key, value))
+
+		createInEmptyNamespace(ctx, succeeds(ctx, "export", "web"), namespace)
+		Expect(theDeployment(ctx).Annotations).To(HaveKeyWithValue(key, ContainSubstring(value)))
+		Expect(theService(ctx).Annotations).To(HaveKeyWithValue(key, ContainSubstring(value)))
+	},
+		Entry("for Argo CD", "argocd-controller", argoOptions, "Prune=false"),
+		Entry("for Flux", "kustomize-controller", fluxPrune, "disabled"),
+	)
+
 	It("appends to Argo CD's sync options, warns that a sync restores them, and causes no conflict if it does", func(ctx SpecContext) {
 		deployCompanions(ctx, "argocd-controller", "annotations: {"+argoOptions+": ServerSideApply=true}")
 		for range 2 {
