@@ -203,7 +203,7 @@ var _ = Describe("The import command", func() {
 		}).Should(ContainSubstring("denied by the test"))
 
 		r := plugin(ctx, "import", "web", "--adopt", "--yes", "--as=creator")
-		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stderr).To(MatchRegexp(`deployment/web: pending: .*denied by the test`))
 		Expect(commandsIn(r.stderr)).To(ConsistOf(HavePrefix("kubectl application import deployment/web --adopt")))
 		succeeds(ctx, "import", "web", "--adopt", "--yes")
@@ -302,7 +302,7 @@ $`
 		r := plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=300ms")
 		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), "{spec: {conflictPolicy: Yield}}")).To(Succeed())
 		Expect(env.StartOperator(ctx)).To(Succeed())
-		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stderr).To(And(ContainSubstring("deployment/web: pending: timed out"), ContainSubstring("0 adopted, 2 pending")))
 
 		Expect(commandsIn(r.stderr)).To(HaveLen(1))

@@ -170,6 +170,15 @@ var _ = It("After the export's step for the count, a variable that is deleted fr
 	Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 })
 
+var _ = It("An import keeps a security context that a policy sets too, if no applied manifest is recorded", func(ctx SpecContext) {
+	hardenPods(ctx)
+	original := fmt.Sprintf(runningOriginal, "")
+	isHardened := And(ContainSubstring("runAsNonRoot: true"), Not(ContainSubstring("dnsPolicy")))
+	Expect(succeeds(ctx, "import", "--filename="+writeFile(original), "--dry-run=server")).To(isHardened)
+	kubectlInNamespace(ctx, original, "create", "--filename=-")
+	Expect(succeeds(ctx, "import", "web")).To(isHardened)
+})
+
 var _ = It("An export of a Service with one port for UDP and TCP can be applied client-side", func(ctx SpecContext) {
 	createDeployment(ctx, "web")
 	kubectlInNamespace(ctx, `---
