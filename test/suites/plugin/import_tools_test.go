@@ -86,9 +86,6 @@ var _ = Describe("An import beside another tool", func() {
 		if s.warning != "" {
 			warnings = append(warnings, MatchRegexp(s.warning))
 		}
-		if !strings.Contains(adopted.stdout, "replicas:") {
-			warnings = append(warnings, MatchRegexp("one pod.*replicas: %d", count))
-		}
 		Expect(warningLine.FindAllString(beforeQuestion, -1)).To(ConsistOf(warnings))
 
 		releaseFile(ctx, adopted.stdout, 2, count)
@@ -208,14 +205,22 @@ var _ = Describe("An import beside another tool", func() {
 		releaseFile(ctx, file, 3, 2)
 	})
 
-	DescribeTable("lets the file change a count after the steps in the warning,", func(ctx SpecContext, write toolWrite) {
-		givenWrites(ctx, "", write)
+	It("lets the file change the count of a deleted autoscaler after the steps in the warning", func(ctx SpecContext) {
+		givenWrites(ctx, "", scalesTo(autoscalerManager, 5))
 		adopted := plugin(ctx, "import", "web", "--adopt", "--yes")
 		steps := regexp.MustCompile(`add "(.*)" .* run: (kubectl .*)`).FindStringSubmatch(adopted.stderr)
 		Expect(steps).NotTo(BeNil(), adopted.stderr)
 		releaseFile(ctx, adopted.stdout+"  "+steps[1]+"\n", 2, 5)
 		Expect(paste(ctx, steps[2]).code).To(BeZero())
 		releaseFile(ctx, adopted.stdout+"  replicas: 2\n", 3, 2)
+	})
+
+	DescribeTable("writes the count, and lets the file change it,", func(ctx SpecContext, write toolWrite) {
+		givenWrites(ctx, "", write)
+		adopted := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(adopted.stdout).To(hasCount(5))
+		Expect(adopted.stderr).NotTo(ContainSubstring("Warning"))
+		releaseFile(ctx, strings.Replace(adopted.stdout, "replicas: 5", "replicas: 2", 1), 2, 2)
 	},
 		Entry("if a web console has patched it", merges("agent", "{spec: {replicas: 5}}")),
 		Entry("if a script has scaled it", scalesTo("night-script", 5)),

@@ -19,6 +19,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
 // FormerOwners returns the managers from which the adoption takes fields of an existing child.
@@ -81,7 +82,7 @@ func Plan(child *children.Child, defaulted *unstructured.Unstructured) *Takeover
 		}
 	}
 	for _, entry := range managed {
-		if !reassign.IsOperator(entry.Manager) && !isSpared(entry.Manager) && sharesField(entry.Fields, t.fields) {
+		if !reassign.IsOperator(entry.Manager) && !isSpared(child.Live, entry.Manager) && sharesField(entry.Fields, t.fields) {
 			t.From = append(t.From, entry.Manager)
 		}
 	}
@@ -89,8 +90,10 @@ func Plan(child *children.Child, defaulted *unstructured.Unstructured) *Takeover
 	return t
 }
 
-func isSpared(m managedfields.Manager) bool {
-	return m.IsAutoscaler() || m.Name == v1alpha1.FieldManagerKept
+// isSpared reports whether a manager retains its claims. A script that has scaled does not, because it would block the file's next count.
+func isSpared(live *unstructured.Unstructured, m managedfields.Manager) bool {
+	keepsScaling := m.IsAutoscaler() && deploytools.IsScaler(live, m)
+	return keepsScaling || m.Name == v1alpha1.FieldManagerKept
 }
 
 // ManagedFields returns the entries of the child after the takeover.
