@@ -482,6 +482,19 @@ $`
 })
 
 var _ = Describe("The export command", func() {
+	DescribeTable("prints no command that the Application's deployment tool would undo", func(ctx SpecContext, manager, metadata, step string) {
+		givenSynced(ctx, "{image: 'registry.example/web:1'}")
+		Expect(env.MergeYAML(ctx, manager, theApplication(ctx), "{metadata: {"+metadata+"}}")).To(Succeed())
+		exported := plugin(ctx, "export", "web")
+		Expect(exported.code).To(BeZero(), exported.stderr)
+		Expect(exported.stderr).To(And(MatchRegexp(step), Not(ContainSubstring("kubectl "))))
+	},
+		Entry("for Argo CD", "argocd-controller", "labels: {a: b}", `(?s)Argo CD deploys .*deletionPolicy: Orphan.*in the background`),
+		Entry("for Flux", "kustomize-controller", "labels: {a: b}", `Flux deploys .*deletionPolicy: Orphan.*\n$`),
+		Entry("for Helm", "helm", helmMarks, `Helm deploys .*deletionPolicy: Orphan.*\n$`),
+		Entry("for Terraform", "Terraform", "labels: {a: b}", `adopt-terraform.md#going-back`),
+	)
+
 	It("prints manifests and commands that replace an Application with plain objects, and keeps the pods", withControllers, func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'registry.example/web:1', replicas: 2, port: 8080, expose: ClusterIP}")
 		awaitTwoReplicas(ctx)

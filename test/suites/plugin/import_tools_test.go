@@ -234,6 +234,17 @@ var _ = Describe("An import beside another tool", func() {
 		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes"), 2, 3)
 	})
 
+	DescribeTable("previews only the steps for a module", func(ctx SpecContext, creator string) {
+		givenWrites(ctx, creator)
+		preview := plugin(ctx, "import", "web")
+		Expect(preview.code).To(BeZero(), preview.stderr)
+		Expect(preview.stderr).To(ContainSubstring("Next, move the module as in deploy/docs/adopt-terraform.md"))
+		Expect(commentBreak.ReplaceAllString(preview.stdout, " ") + preview.stderr).NotTo(MatchRegexp("--adopt|Change it to Delete|Argo CD|kustomize"))
+	},
+		Entry("of Terraform", "HashiCorp"),
+		Entry("of Pulumi", "pulumi-kubernetes-5c1d2a7e"),
+	)
+
 	It("warns of Pulumi if the Application exists before the adoption", func(ctx SpecContext) {
 		givenWrites(ctx, "pulumi-kubernetes")
 		givenHandled(ctx, "{image: 'registry.example/web:1', selector: {matchLabels: {app: web}}}")

@@ -15,7 +15,7 @@ func HandOverCountStep(out io.Writer, target shell.Target, name, manager string)
 		"--from="+manager, "--to="+toolapply.Handover, "--field="+toolapply.ReplicasPath.String(), "--yes")
 	fmt.Fprintf(out, "Warning: a server-side apply of this file would scale the Deployment to one pod, "+
 		"because only the field manager %q owns its replica count. "+
-		"To prevent that, run this command, even if the Application comes from Git or a chart. "+
+		"To prevent that, run this command. "+
 		"If it fails because the autoscaler has scaled in the meantime, the count is safe:\n  %s\n", manager, transfer)
 }
 
