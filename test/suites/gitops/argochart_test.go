@@ -111,7 +111,13 @@ func (c *argoChart) goBack() {
 	c.refusesForNow(removeAnnotations)
 	c.valueFiles = []string{c.values}
 	c.commit()
-	if c.argo.skipsPruning {
+	if c.hasInstructions {
+		c.t.Log("only the Application of the Deployment with Prune=false stays")
+		c.Eventually(func() string { return c.kubectl("get", "appl", "--output=jsonpath={.items[*].metadata.name}") }).Should(Equal("web"))
+		c.Expect(c.kubectl("get", "appl/web", `--output=jsonpath={.metadata.annotations.argocd\.argoproj\.io/sync-options}`)).
+			To(Equal("Prune=false,Delete=false"))
+	}
+	if c.argo.skipsPruning || c.hasInstructions {
 		c.refusesForNow(removeAnnotations)
 		c.run(c.block(gitOpsChartPage, goingBackUnderArgo, "kubectl delete"))
 	}
