@@ -171,7 +171,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 	It("does not modify an unrelated object that has a child's name", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		before := snapshot(mustGet(ctx, deployment))
-		write(ctx, orphanSpec)
+		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, deletionPolicy: Orphan}")
 		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(before))
