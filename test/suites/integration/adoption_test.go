@@ -186,12 +186,12 @@ spec:
     metadata: {labels: {app: web, owner: application-operator}}
     spec:
       containers: [{name: app, image: "registry.example/web:1", env: [{name: OLD, value: a}], ports: [{name: app, containerPort: 8080}, {containerPort: 9090}]}]`)))
-		const withOld = "{image: registry.example/web:1, port: 8080, env: [{name: OLD, value: a}]}"
+		const withOld = "{image: registry.example/web:1, port: 8080, env: [{name: OLD, value: a}], hotfixPolicy: Share}"
 		write(ctx, withOld)
 		Eventually(ctx, deployment).Should(beControlledBy(mustGet(ctx, application)))
 
 		By("removing OLD from the spec, which leaves the variable in place because kubectl still owns it")
-		write(ctx, "{image: registry.example/web:1, port: 8080}")
+		write(ctx, "{image: registry.example/web:1, port: 8080, hotfixPolicy: Share}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, And(
 			ContainSubstring(`env[name="OLD"]`), ContainSubstring("containerPort=9090"), ContainSubstring(`"kubectl-client-side-apply"`))))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1))

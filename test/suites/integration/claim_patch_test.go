@@ -56,15 +56,15 @@ var (
 	adoptedByHand = claimsToDrop{fields: "selector: {matchLabels: {app: web}}, containerName: a, ", prepare: func(ctx context.Context) {
 		kubectl(ctx, "create", "deployment", web, "--image=a:1")
 		kubectl(ctx, "annotate", "deployment", web, v1alpha1.AnnotationAdopt+"="+web)
-		given(ctx, "{selector: {matchLabels: {app: web}}, containerName: a, image: 'a:1'}")
+		given(ctx, "{selector: {matchLabels: {app: web}}, containerName: a, image: 'a:1', hotfixPolicy: Share}")
 	}}
 	undoneHotfix = claimsToDrop{prepare: func(ctx context.Context) {
-		given(ctx, "{image: 'a:0'}")
+		given(ctx, "{image: 'a:0', hotfixPolicy: Share}")
 		kubectl(ctx, "set", "image", "deployment/web", "app=a:1")
-		given(ctx, "{image: 'a:1'}")
+		given(ctx, "{image: 'a:1', hotfixPolicy: Share}")
 	}}
 	openHotfix = claimsToDrop{prepare: func(ctx context.Context) {
-		given(ctx, "{image: 'a:0'}")
+		given(ctx, "{image: 'a:0', hotfixPolicy: Share}")
 		kubectl(ctx, "set", "image", "deployment/web", "app=a:1", "--field-manager=k9s")
 	}}
 )

@@ -64,11 +64,11 @@ spec:
 	})
 
 	It("when the spec is set to the live value", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1}")
+		given(ctx, "{image: registry.example/web:1, hotfixPolicy: Share}")
 		edit(ctx, "kubectl-edit", deploymentStub(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 
-		given(ctx, "{image: registry.example/web:theirs}")
+		given(ctx, "{image: registry.example/web:theirs, hotfixPolicy: Share}")
 		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(imageField), "the field should now be shared")
 	})
 

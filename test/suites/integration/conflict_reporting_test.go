@@ -57,7 +57,7 @@ func readGauge(ctx context.Context, url string) (conflictGauge, error) {
 }
 
 var _ = Describe("A conflict", suite.Core, func() {
-	const spec = "{image: registry.example/web:1, replicas: 2, env: [{name: A, value: ours}], conflictPolicy: %s}"
+	const spec = "{image: registry.example/web:1, replicas: 2, env: [{name: A, value: ours}], conflictPolicy: %s, hotfixPolicy: Share}"
 
 	for _, policy := range []string{"Abort", "Yield"} {
 		reason := map[string]string{"Abort": v1alpha1.ReasonFieldConflict, "Yield": v1alpha1.ReasonFieldsYielded}[policy]
@@ -157,11 +157,11 @@ var _ = Describe("A conflict", suite.Core, func() {
 	})
 
 	It("blocks only the affected child, and causes no requests while it lasts", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
+		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, hotfixPolicy: Share}")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: NodePort}")
-		Eventually(ctx, service).Should(HaveField("Spec.Type", BeEquivalentTo("NodePort")))
+		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: ClusterIP, serviceLabels: {team: shop}, hotfixPolicy: Share}")
+		Eventually(ctx, service).Should(HaveField("Labels", HaveKeyWithValue("team", "shop")))
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("Releases are blocked"))
