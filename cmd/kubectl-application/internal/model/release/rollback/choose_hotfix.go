@@ -9,7 +9,10 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -92,6 +95,10 @@ func (e *HotfixError) Error() string {
 	}
 	fmt.Fprintf(&b, "If the Deployment's values work, put them into the spec, and stay on image %s:\n  %s\n", liveImage, e.keepCommand())
 
+	if loss := reassign.LossByTaking(p.State, selectionOf(e.conflicts)); loss != "" {
+		fmt.Fprintf(&b, "The command take refuses to deploy the spec's values: %s", loss)
+		return b.String()
+	}
 	repeat := ""
 	if p.skipsConflictingField && e.previous == nil {
 		repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.number)
@@ -99,6 +106,14 @@ func (e *HotfixError) Error() string {
 	fmt.Fprintf(&b, "If the hotfix is the mistake, take the conflicting fields to deploy the spec's values, with image %s%s:\n  %s",
 		specImage, repeat, TakeCommand(e.target, name, e.conflicts))
 	return b.String()
+}
+
+func selectionOf(conflicts []Conflict) *children.Selection {
+	var fields []string
+	for _, conflict := range conflicts {
+		fields = append(fields, conflict.Field)
+	}
+	return &children.Selection{Object: appobject.Deployment, Fields: map[appobject.ID][]string{appobject.Deployment: fields}}
 }
 
 // keepCommand returns the command that copies the running values into the spec. Under Yield, a rollback skips the fields
