@@ -85,10 +85,10 @@ var _ = Describe("The conflict message", func() {
 	)
 
 	It("leaves out the warning about shared fields, which otherwise names each manager once", func(ctx SpecContext) {
-		givenSynced(ctx, "{image: a:1, port: 8080, expose: ClusterIP}")
+		givenSynced(ctx, "{image: a:1, port: 8080, expose: ClusterIP, hotfixPolicy: Share}")
 		edit(ctx, "kubectl-edit", theDeployment(ctx), containerPatch("image: a:2, args: [a], command: [b]"))
 		edit(ctx, "kubectl-edit", theService(ctx), "spec: {type: NodePort}")
-		givenSynced(ctx, "{image: a:2, args: [a], command: [b], port: 8080, expose: NodePort}")
+		givenSynced(ctx, "{image: a:2, args: [a], command: [b], port: 8080, expose: NodePort, hotfixPolicy: Share}")
 		Expect(strings.Count(theApplication(ctx).Status.Message, "kubectl-edit")).To(Equal(1))
 
 		edit(ctx, "k9s", theService(ctx), "spec: {type: LoadBalancer}")

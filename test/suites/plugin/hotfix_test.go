@@ -27,7 +27,7 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 
 	It("is blocked if the hotfix was copied into the spec by hand, until the printed command is run", func(ctx SpecContext) {
 		hotfix(ctx)
-		givenSynced(ctx, `{image: "a:2"}`)
+		givenSynced(ctx, `{image: "a:2", hotfixPolicy: Share}`)
 		Expect(syncedMessage(ctx)).To(And(
 			ContainSubstring(imageField+` of "kubectl-set"`), ContainSubstring("kubectl application take web --shared")))
 		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(ContainSubstring("next change in the spec would conflict"))
@@ -41,7 +41,7 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 	It("can remove a variable and a probe that the hotfix added", func(ctx SpecContext) {
 		edit(ctx, "kubectl-edit", theDeployment(ctx),
 			`{spec: {template: {spec: {containers: [{name: app, env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}]}}}}`)
-		givenSynced(ctx, `{image: "a:1", env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}`)
+		givenSynced(ctx, `{image: "a:1", env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}, hotfixPolicy: Share}`)
 		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
 		expectNextRelease(ctx, "")
 		Expect(theContainer(ctx)).To(And(HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
@@ -97,8 +97,8 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		Expect(predict("diff").stdout).To(ContainSubstring("would be left as it is"))
 		Expect(predict("conflicts").code).To(Equal(1))
 
-		givenSynced(ctx, `{image: "a:2"}`)
-		applySpec(ctx, `{image: "a:3"}`)
+		givenSynced(ctx, `{image: "a:2", hotfixPolicy: Share}`)
+		applySpec(ctx, `{image: "a:3", hotfixPolicy: Share}`)
 		awaitConflicts(ctx)
 		Expect(predict("diff").stdout).To(And(ContainSubstring("would be changed"), ContainSubstring("image: a:3"), Not(ContainSubstring("conflict"))))
 		Expect(predict("conflicts").code).To(BeZero())
@@ -107,12 +107,13 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 
 		By("giving a field to a one-time manager, from which the operator would take it back")
 		give := []string{"give", "web", `--field=.spec.template.spec.containers[name="app"].image`, "--yes", "--to-operation=Update"}
-		Expect(plugin(ctx, append(give, "--to=kubectl-edit")...).stderr).To(ContainSubstring("spec.hotfixPolicy is Absorb"))
+		Expect(plugin(ctx, append(give, "--to=kubectl-edit")...).stderr).To(ContainSubstring("the operator would take the field back"))
 		Expect(managersOf(theDeployment(ctx))).NotTo(ContainElement("kubectl-edit"))
 		succeeds(ctx, append(give, "--to=canary")...)
 	})
 
 	It("rolls out after the follow-up step printed by the keep command if the user cannot patch the Deployment", func(ctx SpecContext) {
+		givenSynced(ctx, `{image: "a:1", hotfixPolicy: Share}`)
 		hotfix(ctx)
 		allow(ctx, "author",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "patch"}},
