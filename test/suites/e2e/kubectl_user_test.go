@@ -29,6 +29,8 @@ type kubectlUser struct {
 	app, dir string
 	// as is the user that kubectl impersonates, or empty for the administrator.
 	as string
+	// shares adds hotfixPolicy Share to each spec that names no policy.
+	shares bool
 	// These are the commands of the section "Override a hotfix".
 	listConflicts, listEntries, removeEntry string
 }
@@ -123,6 +125,9 @@ func (u *kubectlUser) settledPods(ctx context.Context) []types.UID {
 }
 
 func (u *kubectlUser) writeSpec(spec string) {
+	if u.shares && !strings.Contains(spec, "hotfixPolicy") {
+		spec += ", hotfixPolicy: Share"
+	}
 	u.write("app.yaml", fmt.Sprintf("apiVersion: %s\nkind: Application\nmetadata: {name: %s}\nspec: {%s}\n", v1alpha1.SchemeGroupVersion, u.app, spec))
 }
 

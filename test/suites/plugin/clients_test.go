@@ -32,8 +32,8 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 	It("keeps blocking a release under Absorb until the spec has its value again", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: a:1}")
 		edit(ctx, "Mozilla", theDeployment(ctx), containerPatch("image: a:fix"))
-		givenSynced(ctx, "{image: a:fix}")
-		for _, spec := range []string{"{image: a:2}", absorbing("image: a:2")} {
+		givenSynced(ctx, "{image: a:fix, hotfixPolicy: Share}")
+		for _, spec := range []string{"{image: a:2, hotfixPolicy: Share}", absorbing("image: a:2")} {
 			givenHandled(ctx, spec)
 			Expect(theContainer(ctx).Image).To(Equal("a:fix"))
 			Expect(syncedMessage(ctx)).To(ContainSubstring("and the Application's manifest or Helm values"))
@@ -56,16 +56,17 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 		Expect(statusText(ctx)).NotTo(ContainSubstring("restartedAt"))
 	})
 
-	It("does not make give hand a field to an entry that Absorb would drop, unless the user insists", func(ctx SpecContext) {
+	It("does not make give hand a field to an entry that Absorb would drop, even if the user insists", func(ctx SpecContext) {
 		givenSynced(ctx, absorbing("image: a:1, minReadySeconds: 7, revisionHistoryLimit: 3"))
 		edit(ctx, "oc", theDeployment(ctx), "metadata: {annotations: {note: a}}")
 		Expect(plugin(ctx, "give", "web", "--field=.spec.minReadySeconds", "--to=oc", "--yes").stderr).To(BeEmpty())
 		insisted := plugin(ctx, "give", "web", "--field=.spec.revisionHistoryLimit", "--to=oc", "--to-operation=Update", "--yes")
-		Expect(insisted.code).To(BeZero())
-		Expect(insisted.stderr).To(ContainSubstring("the value will be lost"))
-		Expect(insisted.stdout).NotTo(ContainSubstring("the value stays"))
+		Expect(insisted.code).To(Equal(1))
+		Expect(insisted.stderr).To(ContainSubstring("set --to-operation=Apply"))
+		succeeds(ctx, "give", "web", "--field=.spec.revisionHistoryLimit", "--to=oc", "--to-operation=Apply", "--yes")
 		expectNextRelease(ctx, "hotfixPolicy: Absorb")
-		Expect(theDeployment(ctx).Spec.MinReadySeconds).To(BeEquivalentTo(7))
+		Expect(theDeployment(ctx).Spec).To(And(
+			HaveField("MinReadySeconds", BeEquivalentTo(7)), HaveField("RevisionHistoryLimit", HaveValue(BeEquivalentTo(3)))))
 	})
 })
 

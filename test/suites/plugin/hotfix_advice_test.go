@@ -60,7 +60,7 @@ var _ = Describe("The advice on a hotfix", func() {
 		mustKubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		Eventually(ctx, podUIDs).Should(BeEmpty())
 		givenHandled(ctx, "{image: a:1, replicas: 2}")
-		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("apply a good one with replicas: 0 and Absorb, wait for Ready"))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("apply a good one with replicas: 0, wait for Ready"))
 
 		before := replicaSetGeneration(ctx, "a:harmful")
 		restart(ctx)

@@ -43,7 +43,9 @@ func countApplies(mark cluster.Mark) map[string]int {
 	Expect(err).NotTo(HaveOccurred())
 	counts := map[string]int{}
 	for _, write := range writes {
-		counts[write.ObjectRef.Name]++
+		if isJSONPatch := strings.HasPrefix(write.RequestBody(), "["); !isJSONPatch { // a patch of managedFields changes no value
+			counts[write.ObjectRef.Name]++
+		}
 	}
 	return counts
 }

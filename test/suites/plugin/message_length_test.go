@@ -49,18 +49,19 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 		undo   = "rollout undo NAME"
 		remedy = "To end the conflict, choose a value that works. Put it into both the Deployment and the Application's manifest or Helm values"
 		absorb = "hotfixPolicy: Absorb"
+		share  = "hotfixPolicy: Share" // its messages are the longest
 	)
 	afterUndo := []string{"image, which is", "deploys env NEW_CHECKOUT", "on purpose", "release is bad", "Otherwise", absorb}
 	hotfixes := []typicalHotfix{
-		{name: "a scale", command: "scale NAME --replicas=5", want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
-		{name: "a scale under Absorb", command: "scale NAME --replicas=5", more: absorb, want: []string{"which is 5", remedy}},
-		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", want: []string{"api:2.1.1", "api:2.1.0", remedy, absorb}},
-		{name: "a scale to zero", command: "scale NAME --replicas=0", want: []string{"api:2.1.0 again", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
-		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", want: []string{"env LOG_LEVEL", "env SKIP_AUTH", remedy, absorb}},
-		{name: "a failing image", command: "set image NAME app=" + unpullableImage, want: []string{"which is", "cannot pull", remedy, absorb}},
-		{name: "an undo", command: undo, want: afterUndo},
-		{name: "an undo of three fields", command: undo, changesMore: true, want: slices.Concat([]string{"env LOG_LEVEL", "limits.memory"}, afterUndo)},
-		{name: "an undo under Argo CD", command: undo, manager: "argocd-controller", want: []string{"only in Git", "NEW_CHECKOUT", "revert all of it", absorb}},
+		{name: "a scale", command: "scale NAME --replicas=5", more: share, want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
+		{name: "a scale without a policy", command: "scale NAME --replicas=5", want: []string{"which is 5", remedy}},
+		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", more: share, want: []string{"api:2.1.1", "api:2.1.0", remedy, absorb}},
+		{name: "a scale to zero", command: "scale NAME --replicas=0", more: share, want: []string{"api:2.1.0 again", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
+		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", more: share, want: []string{"env LOG_LEVEL", "env SKIP_AUTH", remedy, absorb}},
+		{name: "a failing image", command: "set image NAME app=" + unpullableImage, more: share, want: []string{"which is", "cannot pull", remedy, absorb}},
+		{name: "an undo", command: undo, more: share, want: afterUndo},
+		{name: "an undo of three fields", command: undo, changesMore: true, more: share, want: slices.Concat([]string{"env LOG_LEVEL", "limits.memory"}, afterUndo)},
+		{name: "an undo under Argo CD", command: undo, manager: "argocd-controller", more: share, want: []string{"only in Git", "NEW_CHECKOUT", "revert all of it", absorb}},
 	}
 	appOf := func(n int) string { return fmt.Sprint("web", n) }
 	for _, isSecond := range []bool{false, true} {

@@ -135,9 +135,6 @@ func (r *repository) repeatHotfix(o overlay) {
 
 // pruneAfterHeldUpReleases follows the manual's steps for generated ConfigMaps, during a conflict and with an invalid spec.
 func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
-	protect, err := manual.Script("deploy/docs/adopt.md", "## kubectl apply --prune")
-	Expect(err).NotTo(HaveOccurred())
-	r.run(ctx, o, strings.NewReplacer("/web", "/web-prod", "shop", "shop-prod").Replace(protect))
 	scripts, err := manual.Scripts("deploy/docs/pruning.md", "## With kubectl")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(scripts).To(HaveLen(2))

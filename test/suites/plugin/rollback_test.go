@@ -310,7 +310,7 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 			ContainSubstring(`skipped: owned by "kubectl-set"`), ContainSubstring("kubectl application take web")))
 		Expect(realWrites(auditStart)).To(BeEmpty())
 
-		givenSynced(ctx, "{image: 'a:2'}")
+		givenSynced(ctx, "{image: 'a:2', hotfixPolicy: Share}")
 		kubectlSucceedsHere(ctx, "set", "env", "deployment/web", "DEBUG=1")
 		Expect(succeeds(ctx, "rollback", "web", "--to-revision=1", "--yes")).To(And(
 			ContainSubstring(`one-time claims of "kubectl-set"`), ContainSubstring(`env[name="DEBUG"]`)))

@@ -97,7 +97,7 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		Eventually(ctx, namedApp(name).read).Should(HaveField("Status.Message", MatchRegexp("ImagePullBackOff.*deadline")))
 		expectScreen(ctx, "status-outage", "status "+name)
 		succeeds(ctx, "rollback", name, "--dry-run=server")
-		releaseImage(ctx, "2.15.1", recreate, name)
+		releaseImage(ctx, "2.15.1", recreate+", hotfixPolicy: Share", name) // or the operator may end the kept claim before the plugin does
 		Eventually(ctx, status).Should(ContainSubstring("2/2 endpoints"))
 		expectScreen(ctx, "status-recovered", "status "+name)
 
