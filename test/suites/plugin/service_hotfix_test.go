@@ -38,7 +38,8 @@ var _ = Describe("After a hotfix that concerns a Service,", func() {
 			runHere(ctx, script)
 			r := plugin(ctx, "take", "web", "--remove", "--object=deployment", "--field="+field, "--dry-run=server")
 			Expect(r.stderr).To(want)
-			Expect(r.code != 0).To(Equal(strings.Contains(r.stderr, "would lose")), r.stderr)
+			isRefused := r.code != 0
+			Expect(isRefused).To(Equal(strings.Contains(r.stderr, "would lose")), r.stderr)
 			Expect(remove(ctx, field, "--allow-unreachable")).To(want)
 		},
 		Entry("if a second Service targets the port by name", "kubectl expose deployment/web --name=admin --port=80 --target-port=admin",
