@@ -223,7 +223,8 @@ var _ = Describe("A controller that keeps rewriting a field", func() {
 			write(ctx, 0)
 			awaitConflicts(ctx)
 			Expect(syncedMessage(ctx)).To(ContainSubstring("keeps writing a field, set spec.conflictPolicy to Yield"))
-			Expect(succeeds(ctx, "keep", "web", "--all", "--yes")).To(ContainSubstring(`"conflictPolicy":"Yield"`))
+			kept := succeeds(ctx, "keep", "web", "--all", "--yes", "--allow-unreachable") // no pod has the controller's label
+			Expect(kept).To(ContainSubstring(`"conflictPolicy":"Yield"`))
 			write(ctx, 1)
 			awaitConflicts(ctx)
 			Expect(syncedMessage(ctx)).NotTo(ContainSubstring("remove the field from spec.service"))
