@@ -28,7 +28,7 @@ func appliedBlank(fields string) func(context.Context) {
 }
 
 var kindsOfConflict = map[string]kindOfConflict{
-	"the Service's selector, a generated atomic map": {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
+	"the Service's selector, a generated atomic map": {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"selector":{"owner":null}}}`)},
 	"a Service's targetPort":                         {spec: exposed, provoke: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
 	"a Service type that the spec does not support":  {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
 	"an atomic map in the spec": {
