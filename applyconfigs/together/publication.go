@@ -77,7 +77,7 @@ func (s set) isPublication(c *Child) (bool, error) {
 	}
 }
 
-// isAsInBackup reports whether Velero has just restored the Application, without the status that shows what was public.
+// isAsInBackup reports whether Velero has just restored the Application, whose status then lists no published child.
 func (s set) isAsInBackup() bool {
 	_, isRestored := s.app.Labels[RestoreLabel]
 	return isRestored && s.app.Generation == 1
