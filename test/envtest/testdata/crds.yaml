@@ -21,6 +21,13 @@ spec:
               properties:
                 first: {type: string}
                 second: {type: string}
+                source:
+                  type: object
+                  x-kubernetes-map-type: atomic
+                  properties:
+                    apiGroup: {type: string}
+                    kind: {type: string}
+                    name: {type: string}
                 routes:
                   type: array
                   x-kubernetes-list-type: atomic
