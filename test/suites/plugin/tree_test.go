@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"net/http"
 	"os"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -9,6 +10,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
 var _ = Describe("The tree command", withControllers, func() {
@@ -47,6 +49,22 @@ $`))
 		Expect(command.Start()).To(Succeed())
 		DeferCleanup(func() { _ = command.Wait() })
 		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +Running +1/1 +Synced +0 `))
+		scale(ctx, "kubectl", 3)
+		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/3 +FieldConflict +1 `))
+		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
+	})
+
+	It("polls with status --watch if a gateway rejects each watch", func(ctx SpecContext) {
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
+		proxy, kubeconfig := startWaitProxy()
+		proxy.Add(faultproxy.Match{Verbs: []string{"watch"}}, faultproxy.Status(http.StatusBadGateway))
+		command, err := env.KubectlCommand(ctx, "application", "status", "--watch", "--namespace="+namespace, kubeconfig)
+		Expect(err).NotTo(HaveOccurred())
+		shown := gbytes.NewBuffer()
+		command.Stdout = shown
+		Expect(command.Start()).To(Succeed())
+		DeferCleanup(func() { _ = command.Wait() })
+		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/1 +Synced +0 `))
 		scale(ctx, "kubectl", 3)
 		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/3 +FieldConflict +1 `))
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())

@@ -2,6 +2,8 @@ package kube
 
 import (
 	"context"
+	"errors"
+	"net/http"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -88,25 +90,35 @@ func TestWatchRecoversQuicklyFromOneSlowCallback(t *testing.T) {
 	})
 }
 
-func TestForbiddenWatchFallsBackToPollingWithBackoff(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
-		defer cancel()
-		watches := 0
-		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
-			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				watches++
-				return nil, apierrors.NewForbidden(ApplicationResource, "", nil)
-			},
-		})}
-		calls := 0
-		c.AfterChanges(ctx, oneKind, func() { calls++ })
-		synctest.Wait()
-		if watches < 200 || watches > 250 {
-			t.Errorf("got %d watch requests in an hour, want 200 to 250", watches)
-		}
-		if calls < watches-1 {
-			t.Errorf("got %d callbacks for %d watch requests, want at least %d", calls, watches, watches-1)
-		}
-	})
+func TestFailingWatchFallsBackToPolling(t *testing.T) {
+	for name, c := range map[string]struct {
+		err      error
+		interval time.Duration
+	}{
+		"forbidden":         {apierrors.NewForbidden(ApplicationResource, "", nil), maxReconnectDelay},
+		"a bad gateway":     {apierrors.NewGenericServerResponse(http.StatusBadGateway, "get", ApplicationResource, "", "", 0, true), maxReconnectDelay},
+		"too many requests": {apierrors.NewTooManyRequests("", 0), maxReconnectDelay},
+		"a reset stream":    {errors.New("stream error: INTERNAL_ERROR"), reconnectDelay},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+			defer cancel()
+			watches := 0
+			failing := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+				Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
+					watches++
+					return nil, c.err
+				},
+			})}
+			calls := 0
+			failing.AfterChanges(ctx, oneKind, func() { calls++ })
+			synctest.Wait()
+			if want := int(time.Hour / c.interval); watches < want || watches > want+10 {
+				t.Errorf("%s: got %d watch requests in an hour, want about %d", name, watches, want)
+			}
+			if calls < watches-1 {
+				t.Errorf("%s: got %d callbacks for %d watch requests, want at least %d", name, calls, watches, watches-1)
+			}
+		})
+	}
 }
