@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"golang.org/x/text/encoding/unicode"
 )
 
 func configMap(name, rest string) string {
@@ -67,6 +69,10 @@ func TestOversizedInputIsRejectedEarly(t *testing.T) {
 	for i := range 30 {
 		laughs += fmt.Sprintf("x%d: &a%d [*a%d, *a%d, *a%d]\n", i+1, i+1, i, i, i)
 	}
+	utf16 := func(text string) string {
+		encoded, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text)
+		return encoded
+	}
 	nested := func(n int) string { return strings.Repeat("[", n) + strings.Repeat("]", n) }
 	for name, tc := range map[string]struct{ content, limit string }{
 		"4,000 aliases of 200 kB":        {aliases(4000), "aliases expand to more than the limit of 32 MiB"},
@@ -76,6 +82,10 @@ func TestOversizedInputIsRejectedEarly(t *testing.T) {
 		"a 50 MB document":               {configMap("a", "x: "+strings.Repeat("x", 50<<20)), "limit of 32 MiB for a file"},
 		"a 20 MB document":               {configMap("a", "x: "+strings.Repeat("x", 20<<20)), "limit of 16 MiB for a document"},
 		"millions of values":             {configMap("a", "x: ["+strings.Repeat("1,", 3_000_000)+"]"), "more than 2000000 lines and values"},
+		"millions of nested dashes":      {configMap("a", "x:\n"+strings.Repeat(strings.Repeat("- ", 100)+"1\n", 30_000)), "more than 2000000 lines and values"},
+		"millions of nested keys":        {configMap("a", "x:\n"+strings.Repeat("- "+strings.Repeat("? ", 100)+"1\n", 30_000)), "more than 2000000 lines and values"},
+		"millions of old Mac lines":      {configMap("a", "x:\n"+strings.Repeat("-\r", 3_000_000)), "more than 2000000 lines and values"},
+		"aliases of aliases in UTF-16":   {utf16(configMap("a", laughs)), "aliases expand"},
 		"deep YAML":                      {configMap("a", "x: "+nested(600)), "more than 500 levels"},
 		"deeper than the parser allows":  {configMap("a", "x: "+nested(100_000)), "more than 500 levels"},
 		"deep JSON":                      {`{"kind":"ConfigMap","x":` + nested(600) + "}", "more than 500 levels"},
