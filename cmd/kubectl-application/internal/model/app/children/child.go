@@ -46,6 +46,9 @@ type Child struct {
 	// values caches a lookup of live values. It is valid while valuesOf equals Live.
 	values   func(fieldpath.Path) (any, bool)
 	valuesOf *unstructured.Unstructured
+	// sources is valid while sourcesOf equals App.
+	sources   *desired.Sources
+	sourcesOf *v1alpha1.Application
 }
 
 // Observe summarizes the state of the live child. The result is empty if the child does not exist, or its row in
@@ -86,7 +89,15 @@ func (c *Child) WithManagedFields(entries []metav1.ManagedFieldsEntry) *Child {
 
 // Source returns the field of the Application's spec that sets, or could set, a field of the child.
 func (c *Child) Source(path fieldpath.Path) (desired.Source, bool) {
-	return desired.SourcesOf(c.App).Of(c.Object.GroupVersionKind().Kind, path)
+	return c.Sources().Of(c.Object.GroupVersionKind().Kind, path)
+}
+
+// Sources returns the mapping from the fields of all children to the fields of the spec.
+func (c *Child) Sources() *desired.Sources {
+	if c.sourcesOf != c.App {
+		c.sourcesOf, c.sources = c.App, desired.SourcesOf(c.App)
+	}
+	return c.sources
 }
 
 // Reference returns the child as TYPE/NAME, such as deployment/web, for messages and kubectl commands.

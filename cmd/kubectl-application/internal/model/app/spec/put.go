@@ -4,15 +4,15 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	smdvalue "sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // Put sets the field or list item at a path, or removes it if the value is nil. It creates missing objects and keyed
 // list items on the path. It removes the objects and lists that become empty, because in a partial object they would be
-// owned values. Its cost grows with the size of the Application, so use a Batch for many changes.
+// owned values. It searches each list on the path, which a Batch avoids.
 func Put(application *unstructured.Unstructured, path fieldpath.Path, value any) {
-	batch := NewBatch(application)
-	batch.Put(path, value)
-	batch.Close()
+	put(application.Object, path, value, false)
 }
 
 // Batch reads and changes many fields of an Application, without searching a list for each of them.
@@ -27,7 +27,7 @@ func NewBatch(application *unstructured.Unstructured) *Batch {
 }
 
 // Put is like the function Put.
-func (b *Batch) Put(path fieldpath.Path, value any) { put(b.content, path, value) }
+func (b *Batch) Put(path fieldpath.Path, value any) { put(b.content, path, value, true) }
 
 // Has reports whether a field or list item exists, and is not null.
 func (b *Batch) Has(path fieldpath.Path) bool {
@@ -80,8 +80,8 @@ func KeyValue(key smdvalue.Field) any {
 	return key.Value.Unstructured()
 }
 
-// put returns the edited content, or nil if it is empty.
-func put(content any, path fieldpath.Path, value any) any {
+// put returns the edited content, or nil if it is empty. In a batch, the lists on the path keep an index.
+func put(content any, path fieldpath.Path, value any, isBatch bool) any {
 	if len(path) == 0 {
 		return value
 	}
@@ -90,7 +90,7 @@ func put(content any, path fieldpath.Path, value any) any {
 		if fields == nil {
 			fields = map[string]any{}
 		}
-		fields[*name] = put(fields[*name], path[1:], value)
+		fields[*name] = put(fields[*name], path[1:], value, isBatch)
 		if fields[*name] == nil {
 			delete(fields, *name)
 		}
@@ -100,7 +100,12 @@ func put(content any, path fieldpath.Path, value any) any {
 		return fields
 	}
 	list := indexed(content)
-	at := list.find(path[0])
+	var at int
+	if isBatch {
+		at = list.find(path[0])
+	} else {
+		at = ownership.IndexOf(list.items, path[0])
+	}
 	if at < 0 {
 		if value == nil || path[0].Key == nil {
 			return content
@@ -111,9 +116,13 @@ func put(content any, path fieldpath.Path, value any) any {
 		}
 		at, list.items = len(list.items), append(list.items, item)
 	}
-	list.set(at, put(list.items[at], path[1:], value))
+	list.set(at, put(list.items[at], path[1:], value, isBatch))
 	if len(list.items) == list.gaps {
 		return nil
 	}
-	return list
+	if isBatch {
+		return list
+	}
+	list.compact()
+	return list.items
 }

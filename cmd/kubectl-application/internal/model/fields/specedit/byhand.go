@@ -42,14 +42,14 @@ func (k *Kept) adviceByHand(child *children.Child, field ownership.FieldConflict
 		return fmt.Sprintf("%s has %s more than once, which the Application cannot express. "+
 			"To keep one of the entries, remove the others with kubectl edit, and then run keep", child.Reference(), field.Field)
 	}
-	if k.checks > maxChecks || options.Unset {
+	if k.checks >= maxChecks || options.Unset {
 		return ""
 	}
 	edits := k.newConflict(k.Edited, child, field).copyLiveValue()
 	if len(edits) == 0 {
 		return ""
 	}
-	_, err := child.After(edits[0].Edited)
+	_, err := child.After(editOf(k.Edited, edits[0]).Edited)
 	invalid, isInvalid := errors.AsType[*partial.InvalidError](err)
 	if !isInvalid {
 		return ""

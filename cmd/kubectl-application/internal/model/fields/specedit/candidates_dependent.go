@@ -22,11 +22,12 @@ func (c *conflict) dependents() (paths []fieldpath.Path) {
 	return paths
 }
 
-// dropDependents extends an edit that copies the live value, so that the spec stays valid.
-func (c *conflict) dropDependents(edit *Edit) {
+// dropDependents returns the steps that keep the spec valid once it has the live value.
+func (c *conflict) dropDependents() (steps candidate) {
 	for _, path := range c.dependents() {
 		if source, exists := c.child.Source(path); exists && source.Removable {
-			edit.applyStep(spec.Step{Path: source.Path})
+			steps = append(steps, spec.Step{Path: source.Path})
 		}
 	}
+	return steps
 }

@@ -28,9 +28,8 @@ func sharers(child *children.Child, source desired.Source) (others []appobject.I
 	if !managedfields.IsWithin(source.Path, commonLabelsPath) {
 		return nil
 	}
-	sources := desired.SourcesOf(child.App)
 	for _, object := range children.Objects {
-		other, exists := sources.Of(object.GroupVersionKind().Kind, labelPath(source))
+		other, exists := child.Sources().Of(object.GroupVersionKind().Kind, labelPath(source))
 		if object != child.Object && exists && object.Row().Wanted(child.App) && other.Path.Equals(source.Path) {
 			others = append(others, object)
 		}
@@ -51,7 +50,7 @@ func ownLabel(object appobject.ID, source desired.Source) (fieldpath.Path, error
 }
 
 // setForChild is like set, but changes spec.labels only if all children that get the label have the value already.
-func (c *conflict) setForChild(source desired.Source, value any) (*Edit, error) {
+func (c *conflict) setForChild(source desired.Source, value any) (candidate, error) {
 	if !slices.ContainsFunc(sharers(c.child, source), func(other appobject.ID) bool { return c.liveIn(other, labelPath(source)) != value }) {
 		return set(c.application, source, value)
 	}
@@ -60,11 +59,11 @@ func (c *conflict) setForChild(source desired.Source, value any) (*Edit, error) 
 	if err != nil {
 		return nil, err
 	}
-	return add(c.application, source, value)
+	return add(source, value)
 }
 
 // dropForChild is like drop, but the other children keep a label that leaves spec.labels.
-func dropForChild(application *unstructured.Unstructured, child *children.Child, source desired.Source) (*Edit, error) {
+func dropForChild(application *unstructured.Unstructured, child *children.Child, source desired.Source) (candidate, error) {
 	edit, err := drop(application, source)
 	if err != nil {
 		return nil, err
@@ -74,7 +73,7 @@ func dropForChild(application *unstructured.Unstructured, child *children.Child,
 		if err != nil {
 			return nil, err
 		}
-		edit.applyStep(spec.Step{Path: place, After: ownership.ValueAt(application.Object, source.Path)})
+		edit = append(edit, spec.Step{Path: place, After: ownership.ValueAt(application.Object, source.Path)})
 	}
 	return edit, nil
 }

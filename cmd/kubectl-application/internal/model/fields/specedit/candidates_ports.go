@@ -176,7 +176,7 @@ func (c *conflict) isInPartialService(path fieldpath.Path) bool {
 
 // portEdit returns the edit of the short fields that keeps a port's live name or target and changes nothing else, or nil. Unlike
 // an item in spec.service, it does not repeat the port's number.
-func (c *conflict) portEdit() *Edit {
+func (c *conflict) portEdit() candidate {
 	last := len(c.path) - 1
 	port := c.portAt(c.path[:last])
 	if port == nil || port.ServicePort == nil || c.excludedPath != nil || c.path[last].FieldName == nil {
@@ -195,10 +195,7 @@ func (c *conflict) portEdit() *Edit {
 		// Ingresses and monitors refer to the name in the Service, which would otherwise follow.
 		steps = []spec.Step{{Path: port.field("name"), After: live}, {Path: port.field("servicePortName"), After: *port.ServicePortName}}
 	}
-	if len(steps) == 0 {
-		return nil
-	}
-	edit, _ := edit(c.application, steps...)
+	edit, _ := change(c.application, steps...)
 	return edit
 }
 

@@ -34,7 +34,8 @@ func TestLiveValueGoesIntoTheFormThatTheSpecUses(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got []string
-		for _, edit := range (&conflict{application: application, child: child, path: fixture.Path(field)}).copyLiveValue() {
+		for _, steps := range (&conflict{application: application, child: child, path: fixture.Path(field)}).copyLiveValue() {
+			edit := editOf(application, steps)
 			got = append(got, edit.Steps[0].Path.String())
 			if value := desiredValue(t, edit.Edited, appobject.Deployment, field); value != int64(2) {
 				t.Errorf("%s: after the edit of %s, the desired value is %v", fields, edit.Steps[0].Path, value)

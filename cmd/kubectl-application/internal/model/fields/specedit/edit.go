@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -21,23 +22,21 @@ type Edit struct {
 	Steps  []spec.Step
 }
 
-// set returns the edit that gives a field of the spec a value. It fails if the field cannot have the value, or if its
+// candidate is the steps of an edit that has not been made yet. It holds no copy of the Application, because each conflict has several.
+type candidate []spec.Step
+
+// set returns the candidate that gives a field of the spec a value. It fails if the field cannot have the value, or if its
 // parent is missing.
-func set(application *unstructured.Unstructured, field desired.Source, value any) (*Edit, error) {
+func set(application *unstructured.Unstructured, field desired.Source, value any) (candidate, error) {
 	if err := checkValue(field, value); err != nil {
 		return nil, err
 	}
-	return edit(application, spec.Step{Path: field.Path, After: value})
+	return change(application, spec.Step{Path: field.Path, After: value})
 }
 
 // add is like set, but creates the field and its missing parents in a partial object.
-func add(application *unstructured.Unstructured, field desired.Source, value any) (*Edit, error) {
-	if err := checkValue(field, value); err != nil {
-		return nil, err
-	}
-	e := &Edit{Edited: application.DeepCopy()}
-	e.applyStep(spec.Step{Path: field.Path, After: value})
-	return e, nil
+func add(field desired.Source, value any) (candidate, error) {
+	return candidate{{Path: field.Path, After: value}}, checkValue(field, value)
 }
 
 func checkValue(field desired.Source, value any) error {
@@ -50,38 +49,44 @@ func checkValue(field desired.Source, value any) error {
 	return nil
 }
 
-// drop returns the edit that removes a field, or a list item, from the spec.
-func drop(application *unstructured.Unstructured, field desired.Source) (*Edit, error) {
+// drop returns the candidate that removes a field, or a list item, from the spec.
+func drop(application *unstructured.Unstructured, field desired.Source) (candidate, error) {
 	if !field.Removable {
 		return nil, fmt.Errorf("%s cannot be removed", words.Path(field.Path))
 	}
-	return edit(application, spec.Step{Path: field.Path})
+	return change(application, spec.Step{Path: field.Path})
 }
 
-// edit applies steps to a copy of the Application. Each step must change an existing list item, or a field of an
-// existing object.
-func edit(application *unstructured.Unstructured, steps ...spec.Step) (*Edit, error) {
-	e := &Edit{Edited: application.DeepCopy()}
+// change returns steps as a candidate. Each step must change an existing list item, or a field of an existing object.
+func change(application *unstructured.Unstructured, steps ...spec.Step) (candidate, error) {
 	for _, step := range steps {
 		required := step.Path
 		if last := len(required) - 1; required[last].FieldName != nil {
 			required = required[:last]
 		}
-		if ownership.ValueAt(e.Edited.Object, required) == nil {
+		if ownership.ValueAt(application.Object, required) == nil {
 			return nil, fmt.Errorf("the Application %s has no %s", application.GetName(), words.Path(required))
 		}
-		// Several conflicts can lead to the same step.
-		if !reflect.DeepEqual(ownership.ValueAt(e.Edited.Object, step.Path), step.After) {
-			e.applyStep(step)
-		}
 	}
-	return e, nil
+	return steps, nil
 }
 
-func (e *Edit) applyStep(step spec.Step) {
-	step.Before = ownership.ValueAt(e.Edited.Object, step.Path)
-	spec.Put(e.Edited, step.Path, step.After)
-	e.Steps = append(e.Steps, step)
+// editOf makes the steps of a candidate in a copy of the Application.
+func editOf(application *unstructured.Unstructured, steps candidate) *Edit {
+	e := &Edit{Edited: application.DeepCopy()}
+	e.extend(steps)
+	return e
+}
+
+// extend makes further steps in place. It omits a step that changes nothing, because several conflicts can lead to the same step.
+func (e *Edit) extend(steps candidate) {
+	for _, step := range steps {
+		step.Before = runtime.DeepCopyJSONValue(ownership.ValueAt(e.Edited.Object, step.Path))
+		if !reflect.DeepEqual(step.Before, step.After) {
+			spec.Put(e.Edited, step.Path, runtime.DeepCopyJSONValue(step.After))
+			e.Steps = append(e.Steps, step)
+		}
+	}
 }
 
 // survivesIn reports whether a stored Application has every field that the edit has set. The API server silently drops

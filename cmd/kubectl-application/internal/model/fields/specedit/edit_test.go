@@ -103,14 +103,14 @@ func TestSpecEditsSetAndRemoveDesiredFieldsOfChildren(t *testing.T) {
 			set, err := set(before, field, c.value)
 			if c.impossible {
 				if err == nil && field.Copied {
-					t.Errorf("set: %v", set.Steps)
+					t.Errorf("set: %v", set)
 				}
 				return
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
-			if value := desiredValue(t, set.Edited, c.object, c.path); !reflect.DeepEqual(value, c.value) {
+			if value := desiredValue(t, editOf(before, set).Edited, c.object, c.path); !reflect.DeepEqual(value, c.value) {
 				t.Errorf("after setting the field, the desired value is %v", value)
 			}
 			drop, err := drop(before, field)
@@ -118,7 +118,7 @@ func TestSpecEditsSetAndRemoveDesiredFieldsOfChildren(t *testing.T) {
 				t.Fatalf("removing the field returned %v", err)
 			}
 			if err == nil {
-				if value := desiredValue(t, drop.Edited, c.object, c.path); value != nil {
+				if value := desiredValue(t, editOf(before, drop).Edited, c.object, c.path); value != nil {
 					t.Errorf("after removing the field, the desired value is still %v", value)
 				}
 			}
@@ -135,7 +135,7 @@ func TestDropRemovesEmptyParents(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if left, found, _ := unstructured.NestedFieldNoCopy(dropped.Edited.Object, "spec", "service"); found {
+	if left, found, _ := unstructured.NestedFieldNoCopy(editOf(application(t), dropped).Edited.Object, "spec", "service"); found {
 		t.Errorf("spec.service still has %v", left)
 	}
 }

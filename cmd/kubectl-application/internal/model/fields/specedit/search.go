@@ -106,14 +106,14 @@ func (k *Kept) resolveChild(child *children.Child, selection *children.Selection
 // checking it costs no more than checking one field. If that fails, it tries each half. It reports whether any conflict
 // was ended.
 func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConflict, options Options) bool {
-	if len(fields) < 2 {
+	if len(fields) < 2 || k.checks >= maxChecks {
 		return false
 	}
-	combined := &Edit{Edited: k.Edited}
+	combined := editOf(k.Edited, nil)
 	tried := make([]string, 0, len(fields))
 	for _, field := range fields {
-		for edit := range k.newConflict(combined.Edited, child, field).candidates(options) {
-			combined = &Edit{Edited: edit.Edited, Steps: append(combined.Steps, edit.Steps...)}
+		for steps := range k.newConflict(combined.Edited, child, field).candidates(options) {
+			combined.extend(steps)
 			tried = append(tried, field.Field)
 			break
 		}
@@ -132,8 +132,11 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 
 // resolveOne applies the first candidate edit that ends a field's conflict, and reports whether there was one.
 func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, options Options) bool {
-	for edit := range k.newConflict(k.Edited, child, field).candidates(options) {
-		if k.endsConflicts(child, edit, options, field.Field) {
+	for steps := range k.newConflict(k.Edited, child, field).candidates(options) {
+		if k.checks >= maxChecks {
+			break
+		}
+		if edit := editOf(k.Edited, steps); k.endsConflicts(child, edit, options, field.Field) {
 			k.add(edit)
 			return true
 		}
@@ -145,9 +148,6 @@ func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, 
 // server would store, because a policy may drop the change.
 func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options Options, fields ...string) bool {
 	k.checks++
-	if k.checks > maxChecks {
-		return false
-	}
 	if !isResolved(child, edit.Edited, fields) {
 		return false
 	}

@@ -14,10 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// Planning the keep command sends one dry run for any number of conflicting fields, and only a few more if the API
-// server rejects one field.
-func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
-	const n = 32
+// manyVariables is a Deployment in which another manager has changed each of n variables.
+func manyVariables(n int) conflictstest.Scenario {
 	variables := func(value string) string {
 		all := make([]string, 0, n)
 		for i := range n {
@@ -25,9 +23,33 @@ func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
 		}
 		return "env: [" + strings.Join(all, ", ") + "]"
 	}
-	s := conflictstest.Scenario{Spec: "spec: {image: a, " + variables("ours") + "}", Others: func(t *testing.T, server *fieldserver.Server) {
+	return conflictstest.Scenario{Spec: "spec: {image: a, " + variables("ours") + "}", Others: func(t *testing.T, server *fieldserver.Server) {
 		conflictstest.ForceApply(t, server, "helm", "spec: {template: {spec: {containers: [{name: app, "+variables("theirs")+"}]}}}")
 	}}
+}
+
+func TestSearchAllocatesLinearlyWithTheConflicts(t *testing.T) {
+	for _, options := range []specedit.Options{{}, {Unset: true}} {
+		allocations := func(n int) float64 {
+			s := manyVariables(n)
+			application, all := conflictstest.Application(t, s.Spec), []*children.Child{conflictstest.Child(t, "", s)}
+			return testing.AllocsPerRun(1, func() {
+				if kept, err := specedit.FindEdit(application, all, &children.Selection{}, options); err != nil || len(kept.Steps) != n {
+					t.Fatalf("got %+v and the error %v, want %d steps", kept, err, n)
+				}
+			})
+		}
+		if few, many := allocations(50), allocations(400); many > 9*few {
+			t.Errorf("Unset is %t: 400 conflicts take %.0f allocations, and 50 take %.0f; want at most 9 times as many", options.Unset, many, few)
+		}
+	}
+}
+
+// Planning the keep command sends one dry run for any number of conflicting fields, and only a few more if the API
+// server rejects one field.
+func TestKeepingManyFieldsNeedsFewDryRuns(t *testing.T) {
+	const n = 32
+	s := manyVariables(n)
 	child := conflictstest.Child(t, "", s)
 	for rejected, tc := range map[string]struct{ dryRuns, left int }{
 		"nothing":        {dryRuns: 1},

@@ -20,10 +20,11 @@ func Unset(application *unstructured.Unstructured, child *children.Child, path f
 	if !exists || !source.Held || !source.Copied || !child.Intent.Fields().Has(path) {
 		return nil
 	}
-	edit, err := dropForChild(application, child, source)
+	steps, err := dropForChild(application, child, source)
 	if err != nil {
 		return nil
 	}
+	edit := editOf(application, steps)
 	after, err := child.After(edit.Edited)
 	if err != nil || after.Intent == nil || after.Intent.Fields().Has(path) {
 		return nil
