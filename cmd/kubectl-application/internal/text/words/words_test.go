@@ -19,8 +19,8 @@ func TestOnlyStarIsAWildcardInPatterns(t *testing.T) {
 		{"[a]?", "[a]?", true},
 		{"*", "", true},
 	} {
-		if got := Matches(tc.pattern, tc.name); got != tc.want {
-			t.Errorf("Matches(%q, %q) = %t", tc.pattern, tc.name, got)
+		if got := Pattern(tc.pattern).MatchString(tc.name); got != tc.want {
+			t.Errorf("Pattern(%q).MatchString(%q) = %t", tc.pattern, tc.name, got)
 		}
 	}
 }

@@ -14,9 +14,10 @@ import (
 // KeepManager prunes the tree to the fields of the managers that match a pattern, and their ancestors. It reports
 // whether any field is left.
 func (t *Tree) KeepManager(pattern string) bool {
-	t.Absent = slices.DeleteFunc(t.Absent, func(c Claim) bool { return !words.Matches(pattern, t.Entries[c.Owner].Name) })
+	matches := words.Pattern(pattern).MatchString
+	t.Absent = slices.DeleteFunc(t.Absent, func(c Claim) bool { return !matches(t.Entries[c.Owner].Name) })
 	return keep(t.Root, func(n *Node) bool {
-		return slices.ContainsFunc(n.Owners, func(owner int) bool { return words.Matches(pattern, t.Entries[owner].Name) })
+		return slices.ContainsFunc(n.Owners, func(owner int) bool { return matches(t.Entries[owner].Name) })
 	})
 }
 
