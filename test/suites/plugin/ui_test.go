@@ -31,9 +31,9 @@ var _ = Describe("kubectl application ui", func() {
 
 		By("crashing the API server")
 		Expect(env.StopAPIServer()).To(Succeed())
-		Eventually(pages).Should(Receive(And(ContainSubstring("This page may be outdated or incomplete"), ContainSubstring("the desired value is 2"))))
+		Eventually(pages).Should(Receive(And(ContainSubstring("The API server cannot be reached"), Not(ContainSubstring("the desired value is 2")))))
 		Expect(env.StartAPIServer(ctx)).To(Succeed())
-		Eventually(pages).Should(Receive(And(Not(ContainSubstring("This page may be outdated or incomplete")), ContainSubstring("the desired value is 2"))))
+		Eventually(pages).Should(Receive(And(Not(ContainSubstring("class=\"trouble\" role")), ContainSubstring("the desired value is 2"))))
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
 		Eventually(pages).Should(Receive(And(ContainSubstring("kubectl application take web --shared"),
 			Not(ContainSubstring("the desired value is 2")))))

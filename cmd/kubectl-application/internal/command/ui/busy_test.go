@@ -43,12 +43,12 @@ func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 				request.Host = "127.0.0.1"
 				request.Header.Set("Accept", "text/event-stream")
 				go s.handler().ServeHTTP(httptest.NewRecorder(), request)
-				time.Sleep(time.Minute) // synctest's fake time: lets the initial reads finish
+				time.Sleep(time.Second) // synctest's fake time: lets the initial reads finish
 				before := reads.Load()
 				if err := cluster.Create(t.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "other", Namespace: "shop"}}); err != nil {
 					t.Fatal(err)
 				}
-				time.Sleep(time.Minute)
+				time.Sleep(recheck / 2)
 				if before == 0 || (reads.Load() > before) != showsPods {
 					t.Errorf("%d reads before a pod's change, %d after it", before, reads.Load())
 				}

@@ -1,20 +1,22 @@
 package ui
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"crypto/subtle"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"net"
 	"net/http"
+	"net/url"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
@@ -29,23 +31,22 @@ type server struct {
 	cluster string
 	// token is the secret first segment of every URL path. A request without it gets 404.
 	token string
-	now   func() time.Time
+	// seen has the title of each page that has been read, to tell a deleted Application from a wrong name.
+	seen sync.Map
 }
 
 func (s *server) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{token}/{$}", func(w http.ResponseWriter, r *http.Request) {
-		scoped := s.client
 		if s.scope.AllNamespaces {
-			scoped = scoped.In("")
+			s.respond(w, r, &source{client: s.client.In(""), title: "Applications"})
+			return
 		}
-		s.respond(w, r, scoped, &snapshot.Kinds{}, s.list)
+		s.respond(w, r, &source{client: s.client, title: "Applications in " + s.client.Namespace})
 	})
 	mux.HandleFunc("GET /{token}/{namespace}/{name}", func(w http.ResponseWriter, r *http.Request) {
-		scoped := s.client.In(r.PathValue("namespace"))
-		s.respond(w, r, scoped, &snapshot.Kinds{Details: true}, func(ctx context.Context, kinds *snapshot.Kinds) (page.Page, error) {
-			return s.application(ctx, scoped, r.PathValue("name"), kinds)
-		})
+		namespace, name := r.PathValue("namespace"), r.PathValue("name")
+		s.respond(w, r, &source{client: s.client.In(namespace), title: name + " in " + namespace, name: name, kinds: snapshot.Kinds{Details: true}})
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
@@ -54,7 +55,7 @@ func (s *server) handler() http.Handler {
 		w.Header().Set("Referrer-Policy", "no-referrer")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		// Guard against DNS rebinding: another site could resolve its own name to 127.0.0.1 and read the responses.
-		if host := hostOf(r); host != "127.0.0.1" && host != "localhost" {
+		if host := (&url.URL{Host: r.Host}).Hostname(); host != "127.0.0.1" && host != "localhost" {
 			http.Error(w, "this page is served only to the hosts 127.0.0.1 and localhost", http.StatusForbidden)
 			return
 		}
@@ -62,109 +63,76 @@ func (s *server) handler() http.Handler {
 	})
 }
 
-func hostOf(r *http.Request) string {
-	if host, _, err := net.SplitHostPort(r.Host); err == nil {
-		return host
-	}
-	return r.Host
+// source identifies the content of a page: the Application with the name, or the list if the name is empty.
+type source struct {
+	client      *kube.Client
+	title, name string
+	// kinds are those of the shown objects. Each read adds to them.
+	kinds snapshot.Kinds
 }
 
-// reader reads the content of a page, and adds the kinds of the shown objects to the set of watched kinds.
-type reader func(context.Context, *snapshot.Kinds) (page.Page, error)
-
 // respond checks the token and sends the page, or a stream of updates if the browser asks for server-sent events.
-// Changes to objects of the given kinds trigger the updates.
-func (s *server) respond(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *snapshot.Kinds, read reader) {
+func (s *server) respond(w http.ResponseWriter, r *http.Request, from *source) {
 	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
 		http.NotFound(w, r)
 		return
 	}
 	if r.Header.Get("Accept") == "text/event-stream" {
-		s.streamUpdates(w, r, c, kinds, read)
+		s.stream(r.Context(), w, from)
 		return
 	}
-	p, err := read(r.Context(), kinds)
-	content, renderErr := s.render(p, err)
-	if renderErr != nil {
-		http.Error(w, renderErr.Error(), http.StatusInternalServerError)
-		return
-	}
+	p, code := s.read(r.Context(), from)
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	w.WriteHeader(codeOf(p, err))
-	_, _ = w.Write(content) // fails only if the browser has disconnected
+	w.WriteHeader(code)
+	_ = page.Write(w, p) // fails only if the browser has disconnected
 }
 
-// codeOf returns the HTTP status code for a page and its read error. A partly read page, which has a title, gets 200.
-func codeOf(p page.Page, err error) int {
+// read returns the page and its HTTP status code. If the Applications cannot be read, the page has nothing but the reason.
+func (s *server) read(ctx context.Context, from *source) (page.Page, int) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	read := s.application
+	if from.name == "" {
+		read = s.list
+	}
+	p, err := read(ctx, withPatience(from.client, cancel), from)
+	code := http.StatusOK
+	if err := cmp.Or(context.Cause(ctx), err); err != nil {
+		p, code = s.failure(from, err)
+	} else {
+		s.seen.Store(from.title, true)
+	}
+	p.Title, p.LinksToList, p.Live, p.Cluster, p.Now = from.title, from.name != "", true, s.cluster, time.Now()
+	return p, code
+}
+
+// failure returns the page that explains a failed read, and its HTTP status code.
+func (s *server) failure(from *source, err error) (page.Page, int) {
+	_, wasSeen := s.seen.Load(from.title)
+	// A 404 in plain text comes from a proxy or a starting API server, and says nothing about the Application.
+	isAbsent := apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
 	switch {
-	case err == nil || p.Title != "":
-		return http.StatusOK
-	case apierrors.IsNotFound(err):
-		return http.StatusNotFound
-	case apierrors.IsForbidden(err):
-		return http.StatusForbidden
+	case isAbsent && wasSeen:
+		return page.Page{Failure: "The Application has been deleted"}, http.StatusNotFound
+	case isAbsent:
+		return page.Page{Failure: "The Application does not exist", Trouble: err}, http.StatusNotFound
+	case apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+		return page.Page{Failure: "The API server denies access", Trouble: err}, http.StatusForbidden
+	case errors.As(err, new(apierrors.APIStatus)), meta.IsNoMatchError(err):
+		return page.Page{Failure: "The API server answers with an error", Trouble: err}, http.StatusBadGateway
 	}
-	return http.StatusBadGateway
+	return page.Page{Failure: "The API server cannot be reached", Trouble: err}, http.StatusBadGateway
 }
 
-// streamUpdates sends the page as a server-sent event whenever its content changes. While the cluster cannot be read,
-// it sends the last page with the error.
-func (s *server) streamUpdates(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *snapshot.Kinds, read reader) {
-	w.Header().Set("Content-Type", "text/event-stream")
-	var last page.Page
-	var sent []byte
-	send := func() {
-		p, err := read(r.Context(), kinds)
-		if p.Title == "" {
-			p = last
-		}
-		last = p
-		content, renderErr := s.render(p, err)
-		if renderErr != nil || r.Context().Err() != nil || bytes.Equal(content, sent) {
-			return
-		}
-		encoded, err := json.Marshal(string(content))
-		if err != nil {
-			return
-		}
-		fmt.Fprintf(w, "data: %s\n\n", encoded)
-		_ = http.NewResponseController(w).Flush()
-		sent = content
-	}
-	send()
-	c.AfterChanges(r.Context(), kinds.List, send)
-}
-
-// render returns the page as HTML, with a notice about err if that is not nil.
-func (s *server) render(p page.Page, err error) ([]byte, error) {
-	if p.Title == "" {
-		p.Title, p.Now = "Applications", s.now()
-	}
-	p.Live, p.Cluster = true, s.cluster
-	if err != nil {
-		p.Trouble = "This page may be outdated or incomplete: " + err.Error()
-	}
-	var b bytes.Buffer
-	err = page.Write(&b, p)
-	return b.Bytes(), err
-}
-
-func (s *server) list(ctx context.Context, kinds *snapshot.Kinds) (page.Page, error) {
+func (s *server) list(ctx context.Context, c *kube.Client, from *source) (page.Page, error) {
 	list := &status.List{Target: s.target, Redact: s.redact}
-	err := snapshot.EachWithBudgets(ctx, s.client, s.scope, func(found *snapshot.State) {
-		kinds.Add(found)
-		list.Add(found)
+	err := snapshot.EachWithBudgets(ctx, c, s.scope, func(found *snapshot.State) {
+		from.kinds.Add(found)
+		list.Add(page.WithoutStranger(found))
 	})
-	if err != nil {
-		return page.Page{}, err
-	}
-	p := page.Page{Title: "Applications", Redacted: s.redact, Now: s.now()}
-	if !s.scope.AllNamespaces {
-		p.Title += " in " + s.client.Namespace
-	}
-	reports, err := list.Reports()
-	p.List = status.OutagesFirst(reports)
-	if err == nil && len(p.List) == 0 {
+	reports, unread := list.Reports()
+	p := page.Page{List: status.OutagesFirst(reports), Redacted: s.redact, Trouble: unread}
+	if len(reports) == 0 {
 		p.EmptyList = "No Applications were found."
 		if !s.scope.AllNamespaces {
 			p.EmptyList += " To see other namespaces, run the command again with --namespace or --all-namespaces."
@@ -173,14 +141,20 @@ func (s *server) list(ctx context.Context, kinds *snapshot.Kinds) (page.Page, er
 	return p, err
 }
 
-func (s *server) application(ctx context.Context, c *kube.Client, name string, kinds *snapshot.Kinds) (page.Page, error) {
-	found, err := snapshot.Read(ctx, c, name)
+func (s *server) application(ctx context.Context, c *kube.Client, from *source) (page.Page, error) {
+	found, err := snapshot.Read(ctx, c, from.name)
 	if err != nil {
 		return page.Page{}, err
 	}
-	kinds.Add(found)
-	err = found.ReadDetails(ctx, c)
-	p, pageErr := page.Detail(s.target(c.Namespace), found, s.redact, s.now())
-	p.Up = "All Applications"
-	return p, errors.Join(err, pageErr, found.Incomplete)
+	from.kinds.Add(found)
+	detailsErr := found.ReadDetails(ctx, c)
+	app, err := page.Of(s.target(c.Namespace), found, s.redact)
+	p := page.Page{Applications: []page.Application{app}, Redacted: s.redact, Trouble: errors.Join(found.Err(), detailsErr, err, found.Incomplete)}
+	for _, child := range owners.Children(found) {
+		if s.redact {
+			child.Tree.Redact()
+		}
+		p.Objects = append(p.Objects, page.ObjectOf(child))
+	}
+	return p, nil
 }

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -50,7 +50,7 @@ func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 		},
 	}).WithRESTMapper(mapper).Build()
 	return &server{
-		client: &kube.Client{WithWatch: cluster, Namespace: "shop"}, token: token, now: time.Now,
+		client: &kube.Client{WithWatch: cluster, Namespace: "shop"}, token: token,
 		target: func(namespace string) shell.Target { return shell.Target{Namespace: namespace} },
 	}, cluster
 }
@@ -92,7 +92,7 @@ func TestServerRejectsWrongTokensHostsAndMethods(t *testing.T) {
 	}
 }
 
-// TestEventStreamSendsChangesAndReadErrors also checks that the last page stays visible while the API server is down.
+// TestEventStreamSendsChangesAndReadErrors also checks that the last page goes while the API server is down.
 func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	down := &atomic.Bool{}
 	s, cluster := newServer(t, down)
@@ -118,7 +118,7 @@ func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 			}
 			var content string
 			if data, is := strings.CutPrefix(line, "data: "); is && json.Unmarshal([]byte(data), &content) == nil &&
-				strings.Contains(content, image) && strings.Contains(content, "connection refused") == wantError {
+				strings.Contains(content, image) != wantError && strings.Contains(content, "connection refused") == wantError {
 				return
 			}
 		}
@@ -140,4 +140,27 @@ func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	down.Store(false)
 	change("nginx:1.32")
 	expect("nginx:1.32", false)
+}
+
+func TestFailureNamesItsReason(t *testing.T) {
+	absent := apierrors.NewNotFound(kube.ApplicationResource, "web")
+	plain404 := apierrors.NewGenericServerResponse(http.StatusNotFound, http.MethodGet, kube.ApplicationResource, "web", "not found", 0, true)
+	for name, test := range map[string]struct {
+		title string
+		err   error
+		want  string
+	}{
+		"a deleted Application": {"seen", absent, "The Application has been deleted"},
+		"a wrong name":          {"unseen", absent, "The Application does not exist"},
+		"a proxy's 404":         {"seen", plain404, "The API server answers with an error"},
+		"a gateway's 503":       {"seen", apierrors.NewServiceUnavailable("down"), "The API server answers with an error"},
+		"an expired login":      {"seen", apierrors.NewUnauthorized("expired"), "The API server denies access"},
+		"no connection":         {"seen", errors.New("connection refused"), "The API server cannot be reached"},
+	} {
+		s := &server{}
+		s.seen.Store("seen", true)
+		if p, _ := s.failure(&source{title: test.title}, test.err); p.Failure != test.want {
+			t.Errorf("%s: the page says %q, want %q", name, p.Failure, test.want)
+		}
+	}
 }

@@ -16,7 +16,6 @@ import (
 type builder struct {
 	page     Page
 	managers []managedfields.Manager
-	ids      map[managedfields.Manager]int
 	// counts maps a filter's ID to the number of lines that match it, not counting their parent lines.
 	counts map[int]int
 	indent int
@@ -29,7 +28,7 @@ type builder struct {
 
 func newBuilder(page Page) *builder {
 	b := &builder{
-		page: page, ids: map[managedfields.Manager]int{}, counts: map[int]int{},
+		page: page, counts: map[int]int{},
 		conflicts: map[fieldKey]*conflicts.Conflict{}, anchors: map[fieldKey]string{},
 	}
 	for _, o := range page.Objects {
@@ -42,9 +41,6 @@ func newBuilder(page Page) *builder {
 	slices.SortFunc(b.managers, func(a, b managedfields.Manager) int {
 		return strings.Compare(a.Name+"\x00"+string(a.Operation)+"\x00"+a.Subresource, b.Name+"\x00"+string(b.Operation)+"\x00"+b.Subresource)
 	})
-	for i, manager := range b.managers {
-		b.ids[manager] = firstManager + i
-	}
 	for _, app := range page.Applications {
 		for i := range app.ConflictDetails.Conflicts {
 			b.conflicts[fieldOf(&app.ConflictDetails.Conflicts[i])] = &app.ConflictDetails.Conflicts[i]
@@ -53,13 +49,15 @@ func newBuilder(page Page) *builder {
 	return b
 }
 
+func (b *builder) id(m managedfields.Manager) int { return firstManager + slices.Index(b.managers, m) }
+
 func (b *builder) filters() []filter {
 	filters := []filter{{ID: everything, Label: "everything"}}
 	if n := b.counts[inConflict]; n > 0 {
 		filters = append(filters, filter{ID: inConflict, Label: "in conflict", Colour: "alarm", Count: n})
 	}
 	for _, manager := range b.managers {
-		id := b.ids[manager]
+		id := b.id(manager)
 		filters = append(filters, filter{
 			ID: id, Colour: colour(id), Label: yamlview.Name(manager.Name),
 			Detail: strings.TrimSpace(string(manager.Operation) + " " + manager.Subresource), Count: b.counts[id],
@@ -158,7 +156,7 @@ func (b *builder) idsOf(tree *fieldtree.Tree, n *fieldtree.Node) []int {
 		return append(ids, nobody)
 	}
 	for _, index := range n.Owners {
-		ids = append(ids, b.ids[tree.Entries[index].Manager])
+		ids = append(ids, b.id(tree.Entries[index].Manager))
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids)
@@ -180,7 +178,7 @@ func (b *builder) idsWithin(tree *fieldtree.Tree, n *fieldtree.Node) []int {
 func (b *builder) owner(tree *fieldtree.Tree, index int) owner {
 	entry := tree.Entries[index]
 	o := owner{
-		Colour: colour(b.ids[entry.Manager]), Label: yamlview.Name(entry.Name), Details: yamlview.LabelsFor(tree, b.page.Now).How(entry),
+		Colour: colour(b.id(entry.Manager)), Label: yamlview.Name(entry.Name), Details: yamlview.LabelsFor(tree, b.page.Now).How(entry),
 		Operation: string(entry.Operation), Subresource: entry.Subresource, APIVersion: entry.APIVersion,
 	}
 	if entry.Time != nil && !entry.Time.IsZero() {

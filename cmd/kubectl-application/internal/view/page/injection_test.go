@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -43,7 +44,7 @@ func hostile(attack string) page.Page {
 	}
 	app := application(attack, attack, attack, attack, attack)
 	return page.Page{
-		Title: attack, Up: attack, Trouble: attack, Live: true,
+		Title: attack, LinksToList: true, Trouble: errors.New(attack), Live: true,
 		List:         []*status.Report{app.Report},
 		Objects:      []page.Object{{Name: attack, Namespace: attack, Notes: []string{attack}, Tree: fieldtree.Build(content, managed, nil)}},
 		Applications: []page.Application{app},

@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Page is the content of a page: either a list of Applications, or Applications with their objects.
@@ -25,8 +26,8 @@ type Page struct {
 	Title string
 	// Cluster names the cluster, if it is known.
 	Cluster string
-	// Up is the text of the link to the parent page. Empty means no link.
-	Up string
+	// LinksToList adds a link to the list of Applications.
+	LinksToList bool
 	// List holds one report for each row of the list of Applications.
 	List []*status.Report
 	// EmptyList is the text that stands in for a list without Applications.
@@ -40,8 +41,9 @@ type Page struct {
 	Now time.Time
 	// Live adds a script that keeps the page up to date, and buttons that copy commands.
 	Live bool
-	// Trouble is a notice that explains why the page is outdated or incomplete.
-	Trouble string
+	// Failure says why a live page has no content. Trouble has the details, or explains why the content is incomplete.
+	Failure string
+	Trouble error
 }
 
 // Object is one object to show with the owners of its fields.
@@ -66,7 +68,7 @@ var (
 
 var parsed = template.Must(template.New("page").Funcs(template.FuncMap{
 	"text": printable.Text, "tone": tone, "severity": health.SeverityOf, "image": imageOf, "verdict": verdictOf,
-	"offersRollback": offersRollback,
+	"compare": compare, "lines": lines, "count": words.Count, "contested": isContested,
 }).Parse(source))
 
 // Write renders the page. It escapes both HTML and unprintable characters in all text that comes from objects.
