@@ -74,9 +74,15 @@ func TestPages(t *testing.T) {
 			t.Fatal(err)
 		}
 		do(t, tab, chromedp.WaitVisible(`//body[not(.//p[@id="empty"])]//a[.="first"]`))
+		if _, err := w.Kubectl(t.Context(), "delete", "application.application.mycompany.io/first", "--namespace=default"); err != nil {
+			t.Fatal(err)
+		}
+		do(t, tab, chromedp.WaitVisible(chromedp.CSS("#empty")))
 	})
 	t.Run("the Tab key reaches every control", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
 	t.Run("the page updates without a reload and keeps its filter", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
+	t.Run("details", func(t *testing.T) { details(t, w, browser, live) })
+	t.Run("outages", func(t *testing.T) { outages(t, w, browser) })
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
 }
 
@@ -163,8 +169,8 @@ func open(t *testing.T) context.Context {
 	return nil
 }
 
-// newTab opens a tab. Any console message fails the test.
-func newTab(t *testing.T, browser context.Context) context.Context {
+// newTab opens a tab. Any console message fails the test, unless it has one of the expected texts.
+func newTab(t *testing.T, browser context.Context, expected ...string) context.Context {
 	t.Helper()
 	tab, cancel := chromedp.NewContext(browser)
 	do(t, tab)
@@ -176,7 +182,9 @@ func newTab(t *testing.T, browser context.Context) context.Context {
 			if err != nil {
 				return
 			}
-			t.Errorf("unexpected console message: %s", message)
+			if !slices.ContainsFunc(expected, func(text string) bool { return strings.Contains(fmt.Sprint(message), text) }) {
+				t.Errorf("unexpected console message: %s", message)
+			}
 		}
 	})
 	t.Cleanup(func() {

@@ -96,6 +96,12 @@ func (w *world) command(t *testing.T, args ...string) *exec.Cmd {
 // killed before t's cleanup functions run, and a tab that is still open logs the broken connection as a console error.
 func (w *world) ui(t *testing.T, flags ...string) string {
 	t.Helper()
+	address, _ := w.uiProcess(t, flags...)
+	return address
+}
+
+func (w *world) uiProcess(t *testing.T, flags ...string) (string, *os.Process) {
+	t.Helper()
 	command := w.command(t, "ui")
 	command.Args = append(command.Args, flags...)
 	output, err := command.StdoutPipe()
@@ -110,7 +116,7 @@ func (w *world) ui(t *testing.T, flags ...string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.TrimSpace(address)
+	return strings.TrimSpace(address), command.Process
 }
 
 // file writes the standalone HTML report of `owners`, and returns its file URL.
