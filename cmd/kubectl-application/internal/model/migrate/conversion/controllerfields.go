@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -35,7 +36,10 @@ func (c *converter) omitControllerFields(kind *desired.Kind, managed managedfiel
 	} {
 		entries, _ := ownership.ValueAt(content, place.path).(map[string]any)
 		for _, name := range slices.Sorted(maps.Keys(entries)) {
-			if writer := rewriter(managed, append(place.path.Copy(), fieldpath.FieldNameElement(name))); writer != "" {
+			if redact.IsCopy(name) {
+				delete(entries, name)
+				c.note(field, "%s %s, which is not in the spec because it is a copy of a manifest.", place.keep, name)
+			} else if writer := rewriter(managed, append(place.path.Copy(), fieldpath.FieldNameElement(name))); writer != "" {
 				delete(entries, name)
 				c.note(field, "%s %s, which is not in the spec because %s manages it.", place.keep, name, writer)
 			}

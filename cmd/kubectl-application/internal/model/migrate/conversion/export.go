@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -14,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 )
 
 // Plain returns a child as a standalone manifest, without the metadata that the operator, the API server and
@@ -30,7 +29,7 @@ func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstruc
 		}
 	}
 	for key, value := range child.GetAnnotations() {
-		if key != corev1.LastAppliedConfigAnnotation && key != v1alpha1.AnnotationAdopt && !strings.HasPrefix(key, deploymentControllerPrefix) {
+		if !isBookkeeping(key) {
 			annotations[key] = value
 		}
 	}
@@ -78,7 +77,8 @@ func OmitRewritten(manifest, live *unstructured.Unstructured) (ofObject, ofPods 
 		annotations, _ := ownership.ValueAt(manifest.Object, place).(map[string]any)
 		for _, name := range slices.Sorted(maps.Keys(annotations)) {
 			path := append(place.Copy(), fieldpath.FieldNameElement(name))
-			if deploytools.Rewriter(path) != "" && !isApplied(path) {
+			isRewritten := deploytools.Rewriter(path) != "" || redact.IsCopy(name)
+			if isRewritten && !isApplied(path) {
 				delete(annotations, name)
 				names = append(names, name)
 			}
