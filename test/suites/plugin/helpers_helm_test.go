@@ -13,19 +13,27 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// helmRelease runs Helm's binary on a copy of testdata/chart, as the release shop in the spec's namespace.
+// helmRelease runs Helm's binary on a copy of a chart, as the release shop in the spec's namespace.
 type helmRelease struct{ folder, binary string }
 
 // helmArguments are those of the manual's commands.
 const helmArguments = " shop ./chart -n shop -f values.yaml"
 
+const sampleChart = "../../../deploy/samples/chart"
+
 func installChart(ctx context.Context, flags ...string) helmRelease {
+	GinkgoHelper()
+	h := copyChart(ctx, "testdata/chart")
+	h.run(ctx, "", "helm install"+helmArguments+" "+strings.Join(flags, " "))
+	return h
+}
+
+func copyChart(ctx context.Context, source string) helmRelease {
 	GinkgoHelper()
 	binary, err := harness.BuildHelm(ctx)
 	Expect(err).NotTo(HaveOccurred())
 	h := helmRelease{folder: GinkgoT().TempDir(), binary: binary}
-	Expect(os.CopyFS(filepath.Join(h.folder, "chart"), os.DirFS("testdata/chart"))).To(Succeed())
-	h.run(ctx, "", "helm install"+helmArguments+" "+strings.Join(flags, " "))
+	Expect(os.CopyFS(filepath.Join(h.folder, "chart"), os.DirFS(source))).To(Succeed())
 	return h
 }
 

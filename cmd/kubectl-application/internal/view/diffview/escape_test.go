@@ -116,8 +116,8 @@ func TestExternalProgramWritesDirectlyToTheTerminal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &differ{streams: f.IOStreams, external: program}
-	if err := d.write(t.Context(), "deployment/web", before, after); err != nil {
+	d := &Printer{Streams: f.IOStreams, External: program}
+	if err := d.writeDiff(t.Context(), "deployment/web", before, after); err != nil {
 		t.Fatal(err)
 	}
 	const clearScreen = "\x1b[2J"

@@ -4,13 +4,16 @@ package diffview
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Printer prints the predicted changes of children.
@@ -41,19 +44,18 @@ func (p *Printer) Warn(subject *toolapply.AppliedFile) {
 	}
 }
 
-// Print prints comments and a diff for each child of an Application that differs.
-func (p *Printer) Print(ctx context.Context, subject *toolapply.AppliedFile, outcomes []*operatorapply.Outcome) error {
-	d, heading := &differ{streams: p.Streams, external: p.External}, methodComment(subject)
+// Print names the Application's own changed fields, and prints comments and a diff for each child that differs.
+func (p *Printer) Print(ctx context.Context, subject *toolapply.AppliedFile, own []fieldpath.Path, outcomes []*operatorapply.Outcome) error {
+	differs := len(own) > 0 || slices.ContainsFunc(outcomes, (*operatorapply.Outcome).Differs)
+	if differs && subject.Stored != nil {
+		fmt.Fprintln(p.Streams.Out, printable.Text(heading(subject, own)))
+	}
 	for _, outcome := range outcomes {
 		if outcome.Effect == operatorapply.Unchanged && outcome.Reason != "" {
 			fmt.Fprintln(p.Streams.ErrOut, printable.Text(fmt.Sprintf("%s %s: %s.", outcome.Child.Reference(), outcome.Effect, outcome.Reason)))
 		}
 		if !outcome.Differs() {
 			continue
-		}
-		if heading != "" {
-			fmt.Fprintln(p.Streams.Out, printable.Text(heading))
-			heading = ""
 		}
 		r := &report{Outcome: outcome, fromFile: p.FromFile, isNew: subject.IsNew}
 		before, after, err := r.documents(p.Redact)
@@ -63,19 +65,24 @@ func (p *Printer) Print(ctx context.Context, subject *toolapply.AppliedFile, out
 		if _, err := fmt.Fprint(p.Streams.Out, r.comments(p.Target(subject.App.Namespace), p.Redact)); err != nil {
 			return err
 		}
-		if err := d.write(ctx, outcome.Child.Reference(), before, after); err != nil {
+		if err := p.writeDiff(ctx, outcome.Child.Reference(), before, after); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// methodComment names the assumed kind of apply, in a line that diff tools ignore.
-func methodComment(subject *toolapply.AppliedFile) string {
-	if subject.Stored == nil {
-		return ""
+// heading names the Application's own changed fields and the assumed kind of apply, in a line that diff tools ignore.
+func heading(subject *toolapply.AppliedFile, own []fieldpath.Path) string {
+	change := ""
+	if len(own) > 0 {
+		change = " would change its own fields (" + words.Paths(own, len(own)) + ")"
 	}
-	comment := fmt.Sprintf(`# Application %s/%s, assuming "%s"`, subject.App.Namespace, subject.App.Name, subject.Method.KubectlCommand())
+	command := subject.Method.KubectlCommand()
+	if subject.Method.ClientSide && subject.Method.UsesHelm() {
+		command = "helm upgrade --server-side=false"
+	}
+	comment := fmt.Sprintf(`# Application %s/%s%s, assuming "%s"`, subject.App.Namespace, subject.App.Name, change, command)
 	if subject.IsChosen {
 		return comment
 	}

@@ -124,8 +124,8 @@ func TestExternalProgramGetsBothSidesAndMayExitWith1(t *testing.T) {
 		}
 		var out bytes.Buffer
 		untouched := iotest.ErrReader(errors.New("the program was waiting for stdin"))
-		d := &differ{streams: genericiooptions.IOStreams{In: untouched, Out: &out, ErrOut: &out}, external: program + " --flag"}
-		if err := d.write(t.Context(), "deployment/web", []byte("before\n"), []byte("after\n")); err != nil {
+		d := &Printer{Streams: genericiooptions.IOStreams{In: untouched, Out: &out, ErrOut: &out}, External: program + " --flag"}
+		if err := d.writeDiff(t.Context(), "deployment/web", []byte("before\n"), []byte("after\n")); err != nil {
 			out.WriteString("error: " + err.Error())
 		}
 		if out.String() != want {
@@ -164,8 +164,8 @@ func show(t *testing.T, outcome *report, hide bool) string {
 	}
 	var out bytes.Buffer
 	out.WriteString(outcome.comments(shell.Target{Namespace: "shop"}, hide))
-	d := &differ{streams: genericiooptions.IOStreams{Out: &out}}
-	if err := d.write(t.Context(), outcome.Child.Reference(), before, after); err != nil {
+	d := &Printer{Streams: genericiooptions.IOStreams{Out: &out}}
+	if err := d.writeDiff(t.Context(), outcome.Child.Reference(), before, after); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()

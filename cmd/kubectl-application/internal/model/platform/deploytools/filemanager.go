@@ -49,14 +49,16 @@ func FileManager(managed managedfields.Entries, decisive ...fieldpath.Path) (man
 // applied the object before. If the user has chosen no manager, or serverSide is nil, earlier applies decide.
 func FileMethod(live metav1.Object, manager string, serverSide *bool) (method Method, isRecorded bool) {
 	managed := managedfields.Recorded(live)
-	var applier string
-	if entry, found := FileManager(managed); found && entry.Operation == metav1.ManagedFieldsOperationApply {
+	var applier, helm string
+	if entry, _ := FileManager(managed); entry.Operation == metav1.ManagedFieldsOperationApply {
 		applier = entry.Name
+	} else if ByManager(entry.Name).UsesHelm() {
+		helm = entry.Name
 	}
 	if !managed.Fields(managedfields.Applier(manager)).Empty() {
 		applier = manager
 	}
-	method = Method{Tool: ByManager(cmp.Or(manager, applier, Kubectl.Manager)), ClientSide: !ptr.Deref(serverSide, applier != "" || manager != "")}
+	method = Method{Tool: ByManager(cmp.Or(manager, applier, helm, Kubectl.Manager)), ClientSide: !ptr.Deref(serverSide, applier != "" || manager != "")}
 	if method.ClientSide {
 		_, isRecorded, _ = LastApplied(live) // the content does not matter
 		return method, isRecorded

@@ -52,6 +52,9 @@ type Tool struct {
 // ClientSideManager is the default field manager of kubectl apply without --server-side.
 const ClientSideManager = "kubectl-client-side-apply"
 
+// ArgoCDInstallationID is the annotation that Argo CD adds beside its tracking annotation, if its installation has an ID.
+const ArgoCDInstallationID = "argocd.argoproj.io/installation-id"
+
 const (
 	helmMarks        = "meta.helm.sh/"
 	helmHook         = "helm.sh/hook"
@@ -76,7 +79,7 @@ var (
 		Name: "Argo CD", Manager: "argocd-controller",
 		Forces: true, hook: argoCDHookKey,
 		marks: []string{argoCDTrackingID, "argocd.argoproj.io/instance"}, managerIsMark: true,
-		adds: []string{argoCDTrackingID, v1alpha1.LabelInstance},
+		adds: []string{argoCDTrackingID, ArgoCDInstallationID, v1alpha1.LabelInstance},
 		// Prune concerns a sync, and Delete the deletion of Argo CD's own application. Without IgnoreExtraneous, an object
 		// that is not pruned keeps that application OutOfSync.
 		keep: []keepAnnotation{

@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
@@ -58,7 +59,7 @@ func (p *prediction) applyClientSide(ctx context.Context) (*unstructured.Unstruc
 func (p *prediction) previousManifest() (map[string]any, error) {
 	if !p.Method.UsesHelm() {
 		p.estimate(p.Method.Name + " applies client-side, so its patch was computed from the annotation " + corev1.LastAppliedConfigAnnotation)
-		previous, _ := lastApplied(p.Live) // the result is an estimate even with a valid annotation
+		previous, _, _ := deploytools.LastApplied(p.Live) // the result is an estimate even with a valid annotation
 		return previous, nil
 	}
 	p.estimate("Helm upgrades this release client-side, with a patch from its previous manifest, which this command does not read")
@@ -144,24 +145,18 @@ func (p *prediction) findLeftoverKeys(previous map[string]any) {
 	}
 }
 
-// lastApplied returns the manifest with which client-side kubectl compares the next one. It is empty beside an error.
-func lastApplied(live *unstructured.Unstructured) (map[string]any, error) {
-	manifest, _, err := deploytools.LastApplied(live)
-	// kubectl records the annotations even if there are none, and never deletes the whole map.
-	if annotations, _, _ := unstructured.NestedMap(manifest, "metadata", "annotations"); len(annotations) == 0 {
-		unstructured.RemoveNestedField(manifest, "metadata", "annotations")
-	}
-	return manifest, err
-}
-
 // mergeClientSide returns a live object, without managedFields, after the patch from the previous manifest to the next.
 // A custom resource has no patch strategy, so it gets a JSON merge patch; see mergeChanges for resetsDrift.
 func mergeClientSide(previous map[string]any, next, live *unstructured.Unstructured, resetsDrift bool) (merged *unstructured.Unstructured, err error) {
+	next = next.DeepCopy()
+	if len(live.GetAnnotations()) > 0 { // each tool adds an annotation of its own, so it never deletes the whole map
+		next.SetAnnotations(labels.Merge(next.GetAnnotations(), nil))
+	}
 	merged = withoutOwners(live)
 	if typed, unknown := clientgoscheme.Scheme.New(merged.GroupVersionKind()); unknown == nil {
 		merged.Object, err = mergeStrategically(previous, next.Object, merged.Object, typed)
 	} else {
-		mergeChanges(previous, next.DeepCopy().Object, merged.Object, resetsDrift)
+		mergeChanges(previous, next.Object, merged.Object, resetsDrift)
 	}
 	return merged, err
 }
@@ -195,20 +190,23 @@ func mergeStrategically(previous, next, live map[string]any, typed runtime.Objec
 // resetsDrift, it also sets the fields on which the two manifests agree.
 func mergeChanges(previous, next, live map[string]any, resetsDrift bool) {
 	for name := range previous {
-		if next[name] == nil {
+		if _, stays := next[name]; !stays {
 			delete(live, name)
 		}
 	}
 	for name, value := range next {
+		previousValue, wasSet := previous[name]
 		nextMap, isMap := value.(map[string]any)
 		liveMap, isLiveMap := live[name].(map[string]any)
 		switch {
+		case value == nil && wasSet && previousValue == nil:
+			// A null deletes the field only in the apply that introduces it.
 		case value == nil:
 			delete(live, name)
 		case isMap && isLiveMap:
-			previousMap, _ := previous[name].(map[string]any)
+			previousMap, _ := previousValue.(map[string]any)
 			mergeChanges(previousMap, nextMap, liveMap, resetsDrift)
-		case resetsDrift || !equal(previous[name], value):
+		case resetsDrift || !equal(previousValue, value):
 			live[name] = value
 		}
 	}

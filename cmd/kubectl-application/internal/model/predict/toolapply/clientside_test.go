@@ -9,6 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
 func TestClientSideMergeOfCustomResourceGivesThePatchOfKubectl(t *testing.T) {
@@ -18,6 +20,8 @@ func TestClientSideMergeOfCustomResourceGivesThePatchOfKubectl(t *testing.T) {
 		"a field of another client":      {"{a: 1}", "{a: 2}", "{a: 1, b: 1}"},
 		"a value that has drifted":       {"{a: 1}", "{a: 1}", "{a: 2}"},
 		"null":                           {"{a: 1}", "{a: 1, b: null}", "{a: 1, b: 1}"},
+		"null in both manifests":         {"{a: 1, b: null}", "{a: 2, b: null}", "{a: 1, b: 1}"},
+		"null in the previous manifest":  {"{a: 1, b: null}", "{a: 2}", "{a: 1, b: 1}"},
 		"a list":                         {"{a: [1]}", "{a: [1, 2]}", "{a: [1, 3]}"},
 		"a removed map with foreign key": {"{a: {b: 1}}", "{}", "{a: {b: 1, c: 1}}"},
 		"an emptied map":                 {"{a: {b: 1}}", "{a: {}}", "{a: {b: 1, c: 1}}"},
@@ -51,7 +55,7 @@ func TestLastAppliedManifestIsEmptyIfItsAnnotationIsMissingOrMalformed(t *testin
 	for annotation, wantError := range map[string]bool{"": false, "null": false, "{": true, "[]": true} {
 		live := &unstructured.Unstructured{}
 		live.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: annotation})
-		got, err := lastApplied(live)
+		got, _, err := deploytools.LastApplied(live)
 		if (err != nil) != wantError {
 			t.Errorf("annotation %q: got the error %v, want an error: %t", annotation, err, wantError)
 		}

@@ -75,6 +75,10 @@ func equal(a, b any) bool {
 	return value.Equals(value.NewValueInterface(a), value.NewValueInterface(b))
 }
 
+func withoutNulls(content any) any {
+	return ownership.Omit(content, func(v any) bool { return v == nil })
+}
+
 func withoutOwners(object *unstructured.Unstructured) *unstructured.Unstructured {
 	object = object.DeepCopy()
 	object.SetManagedFields(nil)

@@ -177,7 +177,7 @@ func (p *prediction) estimateConflicts() ([]ownership.Conflict, error) {
 			}
 		}
 	}
-	previous, _ := lastApplied(p.Live) // the API server ignores an annotation that it cannot decode
+	previous, _, _ := deploytools.LastApplied(p.Live) // the API server ignores an annotation that it cannot decode
 	// The API server lets kubectl change the fields of its last client-side apply.
 	return slices.DeleteFunc(conflicts, func(c ownership.Conflict) bool {
 		return p.Method.Tool == deploytools.Kubectl && c.Manager == deploytools.ClientSideManager && ownership.ValueAt(previous, c.Path) != nil
