@@ -2,6 +2,8 @@ package importing
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -9,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
 )
@@ -37,57 +40,66 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 		for _, object := range objects {
 			if object != nil && !seen[keyOf(object)] && metav1.GetControllerOf(object) == nil && !isAPIServer(object) {
 				seen[keyOf(object)] = true
-				list = append(list, LeftOut{Object: object, Reference: strings.ToLower(object.GetKind()) + "/" + object.GetName(), Reason: reason})
+				list = append(list, LeftOut{Object: object, Reference: referenceTo(object), Reason: reason})
 			}
 		}
 	}
-	read := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.deployment == nil })
+	read := slices.DeleteFunc(slices.Clone(plans), func(p *Plan) bool { return p.neighbours == nil })
 	for _, p := range read {
 		reason := "Application " + p.Name + " does not include it"
 		if p.Err != nil || p.Refusal != nil {
 			reason = "the import of " + p.Reference() + " failed"
 			add("its import failed", p.deployment)
 		}
-		add(reason, p.service, p.excluded)
+		add(reason, p.service)
 		for _, service := range p.otherServices {
-			add("it selects the pods of "+p.Reference()+", but an Application has one Service, which serves only its own pods", service)
+			second := "it selects the pods of " + p.Reference() + ", but an Application has one Service, which serves only its own pods"
+			add(cmp.Or(p.obstacles[service], second), service)
 		}
-		for _, object := range p.optionalCandidates {
-			if p.has(object) {
-				add(cmp.Or(p.obstacles[object], reason), object)
-			}
+		for _, o := range p.optional {
+			add(cmp.Or(p.obstacles[o.object], reason), o.object)
 		}
 	}
-	if all && len(read) > 0 { // all sources share the lists of their namespace
-		add("it does not belong to any Deployment", slices.Concat(read[0].services, read[0].optionalCandidates)...)
+	if all && len(read) > 0 { // all sources have the same neighbours
+		add("it does not belong to any Deployment", slices.Concat(read[0].neighbours.services, objectsOf(read[0].neighbours.optional))...)
 	}
 	slices.SortStableFunc(list, func(a, b LeftOut) int { return cmp.Compare(a.Reference, b.Reference) })
 	return list
 }
 
-// leftOutMetadata returns the keys of the labels and annotations that the included objects have, and that new children of the
-// Application would lack. Those are the marks of other tools, and most metadata of an autoscaler or a disruption budget.
-func (s *Source) leftOutMetadata(app *v1alpha1.Application) (keys []string) {
-	for _, id := range children.Objects {
-		n := slices.IndexFunc(s.included, func(object *unstructured.Unstructured) bool { return object.GetKind() == id.GroupVersionKind().Kind })
-		if n < 0 {
-			continue
-		}
-		intent, err := children.DesiredIntent(app, id)
+// leftOutNote returns the note about an object that stays outside the Application.
+func leftOutNote(object *unstructured.Unstructured, reason string) conversion.Note {
+	return conversion.Note{Text: fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.",
+		object.GetKind(), object.GetName(), reason)}
+}
+
+// compareMetadata compares the included objects with new children of the Application. Those would lack the marks of other tools, and
+// most metadata of an autoscaler or a disruption budget. Without a dry run, it also finds the labels that the operator adds.
+func (p *Plan) compareMetadata(app *v1alpha1.Application) {
+	wanted := children.DesiredOf(app)
+	for _, object := range p.included {
+		id := children.Objects[slices.IndexFunc(children.Objects, func(id appobject.ID) bool { return id.GroupVersionKind().Kind == object.GetKind() })]
+		intent, err := wanted.Intent(id)
 		if err != nil || intent == nil { // the conversion has validated the spec
 			continue
 		}
-		original := conversion.Plain(app, s.included[n])
+		child, original := intent.Object(), conversion.Plain(app, object)
+		if p.Client == nil && !isOptional(object) {
+			p.NewLabels = slices.AppendSeq(p.NewLabels, maps.Keys(addedLabels(object, child)))
+		}
 		for _, field := range []string{"labels", "annotations"} {
-			wanted := labelsAt(intent.Object(), "metadata", field)
+			entries := labelsAt(child, "metadata", field)
 			for key, value := range labelsAt(original, "metadata", field) {
-				if !wanted.Has(key) || wanted[key] != value {
-					keys = append(keys, key)
+				if !entries.Has(key) || entries[key] != value {
+					p.LeftOutMetadata = append(p.LeftOutMetadata, key)
 				}
 			}
 		}
 	}
-	return keys
+}
+
+func referenceTo(object *unstructured.Unstructured) string {
+	return strings.ToLower(object.GetKind()) + "/" + object.GetName()
 }
 
 func keyOf(object *unstructured.Unstructured) string {

@@ -130,7 +130,7 @@ func (pl *Planner) describeStored(ctx context.Context, p *Plan, app *v1alpha1.Ap
 	if !pl.Adopt {
 		result.Notes = p.trackerNotes()
 	}
-	p.Document, err = pl.document(result)
+	p.Document, err = pl.document(p, result)
 	if err != nil || !pl.Adopt {
 		return err
 	}

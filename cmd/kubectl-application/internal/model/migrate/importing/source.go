@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
@@ -29,19 +29,18 @@ type Source struct {
 	otherServices []*unstructured.Unstructured
 	// namedService is the Service that an argument has chosen, or nil.
 	namedService *unstructured.Unstructured
-	// optionalCandidates are the objects of the optional kinds, and optionalChildren those that become part of the Application.
-	optionalCandidates, optionalChildren []*unstructured.Unstructured
-	// services lists all Services of the namespace. It is set only if all Deployments are imported.
-	services []*unstructured.Unstructured
-	// included lists the objects that the conversion has put into the Application. excluded is the Service that it could
-	// not express, and obstacles has the reason for each optional object that it left out.
+	// optional lists the Deployment's objects of the optional kinds, and optionalChildren those that become part of the Application.
+	optional         []optionalObject
+	optionalChildren []*unstructured.Unstructured
+	// neighbours has the other objects of the namespace or the files.
+	neighbours *Objects
+	// included lists the objects that the conversion has put into the Application, and obstacles says why others stay outside.
 	included  []*unstructured.Unstructured
-	excluded  *unstructured.Unstructured
 	obstacles map[*unstructured.Unstructured]string
+	// markers has Flux's markers in the manifests of the Deployment and the Service.
+	markers map[*desired.Kind]deploytools.Markers
 	// current is the Deployment in the cluster. It is the manifest if the cluster lacks the Deployment, or was not read.
 	current *unstructured.Unstructured
-	// filesShowArgoCD is set if any object of the input files shows a trace of Argo CD, as a Job with a hook does.
-	filesShowArgoCD bool
 	// scaler names the controller that manages the replica count. It is empty if users do.
 	scaler string
 	// Warning explains why the Application may contain server defaults.
@@ -64,12 +63,12 @@ func (s *Source) Arguments() []string {
 // showsArgoCD reports whether the input files, the Deployment or its Service show a trace of Argo CD.
 func (s *Source) showsArgoCD() bool {
 	hasTrace := func(object *unstructured.Unstructured) bool { return object != nil && deploytools.ShowsArgoCD(object) }
-	return s.filesShowArgoCD || hasTrace(s.current) || hasTrace(s.service)
+	return s.neighbours.showArgoCD || hasTrace(s.current) || hasTrace(s.service)
 }
 
 // checkNamedService fails if an existing Application lacks the named Service, although a first import would have included it.
 func (s *Source) checkNamedService(app *v1alpha1.Application) error {
-	if s.namedService == nil || !conversion.CanBeChild(s.namedService) {
+	if s.namedService == nil || s.service == nil {
 		return nil
 	}
 	if app.Spec.Expose != "" && app.ServiceName() == s.namedService.GetName() {
@@ -83,25 +82,32 @@ func (s *Source) checkNamedService(app *v1alpha1.Application) error {
 type Autoscalers func(deployment *unstructured.Unstructured) []*unstructured.Unstructured
 
 // FromCluster reads the named Deployments, one Deployment and a named Service, or without arguments all Deployments of
-// the namespace. The warnings name the optional kinds that could not be listed.
+// the namespace. The warnings name the kinds that could not be listed.
 func FromCluster(ctx context.Context, c *kube.Client, args []string, autoscalers Autoscalers) (sources []*Source, warnings []string, err error) {
-	sources, err = readSources(ctx, c, args)
+	neighbours := &Objects{}
+	sources, neighbours.services, err = readSources(ctx, c, args)
 	if err != nil {
 		return nil, nil, err
 	}
-	optional, warnings := listOptional(ctx, c)
-	deployments := sync.OnceValue(func() []*unstructured.Unstructured {
-		all, _ := c.All(ctx, appobject.Deployment.GroupVersionKind()) // without them, a Service with another name is left out
-		return all
-	})
+	warnings = slices.Concat(neighbours.listOptional(ctx, c), neighbours.listWorkloads(ctx, c))
 	for _, s := range sources {
 		if s.Err == nil {
-			s.optionalCandidates = optional
-			s.findRenamedService(deployments)
-			s.findScaler(s.deployment, autoscalers(s.deployment))
+			s.findObjects(neighbours, autoscalers)
 		}
 	}
 	return sources, warnings, nil
+}
+
+// findObjects finds the objects that belong to the Deployment.
+func (s *Source) findObjects(neighbours *Objects, inCluster Autoscalers) {
+	s.neighbours = neighbours
+	s.obstacles = map[*unstructured.Unstructured]string{}
+	s.findServices()
+	s.findOptional()
+	s.markers = map[*desired.Kind]deploytools.Markers{
+		desired.DeploymentKind: neighbours.markers[s.deployment], desired.ServiceKind: neighbours.markers[s.service],
+	}
+	s.findScaler(s.deployment, slices.Concat(neighbours.autoscalers, inCluster(s.deployment)))
 }
 
 // findScaler leaves the replica count out of the import if a controller manages it in the current Deployment.
@@ -126,39 +132,39 @@ func (s *Source) readCurrent(ctx context.Context, c *kube.Client) error {
 	return nil
 }
 
-func readSources(ctx context.Context, c *kube.Client, args []string) ([]*Source, error) {
+// readSources reads the Deployments that the arguments select, and the Services among which they may choose.
+func readSources(ctx context.Context, c *kube.Client, args []string) (sources []*Source, services []*unstructured.Unstructured, err error) {
 	if len(args) == 2 && strings.Contains(args[1], "/") {
 		if second, err := c.Resolve(args[1]); err == nil && second.Kind == appobject.Service.GroupVersionKind() {
 			deployment, err := readDeployment(ctx, c, args[0])
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
-			service, err := c.Read(ctx, second)
-			return []*Source{{Name: deployment.GetName(), deployment: deployment, service: service, namedService: service, Err: err}}, nil
+			s := &Source{Name: deployment.GetName(), deployment: deployment}
+			s.namedService, s.Err = c.Read(ctx, second)
+			return []*Source{s}, []*unstructured.Unstructured{s.namedService}, nil
 		}
 	}
-	services, err := c.All(ctx, appobject.Service.GroupVersionKind())
+	services, err = c.All(ctx, appobject.Service.GroupVersionKind())
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	var sources []*Source
 	if len(args) == 0 {
 		deployments, err := c.All(ctx, appobject.Deployment.GroupVersionKind())
 		for _, deployment := range deployments {
-			s := newSource(deployment, services)
-			s.services, sources = services, append(sources, s)
+			sources = append(sources, &Source{Name: deployment.GetName(), deployment: deployment})
 		}
-		return sources, err
+		return sources, services, err
 	}
 	for _, arg := range args {
 		switch deployment, err := readDeployment(ctx, c, arg); {
 		case err != nil:
 			sources = append(sources, &Source{Name: arg[strings.LastIndex(arg, "/")+1:], Err: err})
 		case !slices.ContainsFunc(sources, func(s *Source) bool { return s.Err == nil && s.Name == deployment.GetName() }):
-			sources = append(sources, newSource(deployment, services))
+			sources = append(sources, &Source{Name: deployment.GetName(), deployment: deployment})
 		}
 	}
-	return sources, nil
+	return sources, services, nil
 }
 
 // readDeployment reads the Deployment that NAME or TYPE/NAME refers to.
@@ -177,52 +183,15 @@ func readDeployment(ctx context.Context, c *kube.Client, arg string) (*unstructu
 	return c.Read(ctx, reference)
 }
 
-// newSource finds the Services that select a Deployment's pods. The one with the Deployment's name joins the Application.
-func newSource(deployment *unstructured.Unstructured, services []*unstructured.Unstructured) *Source {
-	s := &Source{Name: deployment.GetName(), deployment: deployment}
-	pods := labelsAt(deployment, "spec", "template", "metadata", "labels")
-	for _, service := range services {
-		selector := labelsAt(service, "spec", "selector")
-		switch {
-		case !appobject.SameNamespace(service, deployment):
-		case len(selector) == 0 || !labels.SelectorFromSet(selector).Matches(pods):
-		case service.GetName() == deployment.GetName():
-			s.service = service
-		default:
-			s.otherServices = append(s.otherServices, service)
-		}
-	}
-	return s
-}
-
 // isApplication reports whether an owner is the Application of this Deployment.
 func (s *Source) isApplication(owner *metav1.OwnerReference) bool {
 	return owner.Kind == v1alpha1.Kind && owner.Name == s.Name
 }
 
-// findRenamedService includes a Service whose name differs from the Deployment's, if it is the only Service that
-// selects the Deployment's pods, and it selects no other Deployment's.
-func (s *Source) findRenamedService(deployments func() []*unstructured.Unstructured) {
-	if s.service != nil || len(s.otherServices) != 1 {
-		return
-	}
-	if owner := metav1.GetControllerOf(s.otherServices[0]); owner != nil && !s.isApplication(owner) {
-		return
-	}
-	selected := 0
-	for _, deployment := range deployments() {
-		if other := newSource(deployment, s.otherServices); other.service != nil || len(other.otherServices) > 0 {
-			selected++
-		}
-	}
-	if selected == 1 {
-		s.service, s.otherServices = s.otherServices[0], nil
-	}
-}
-
 // labelsAt reads labels as the API server does: a null value is the empty string.
 func labelsAt(object *unstructured.Unstructured, path ...string) labels.Set {
-	content, _, _ := unstructured.NestedMap(object.Object, path...)
+	field, _, _ := unstructured.NestedFieldNoCopy(object.Object, path...)
+	content, _ := field.(map[string]any)
 	set := labels.Set{}
 	for key, value := range content {
 		set[key], _ = value.(string)

@@ -1,0 +1,127 @@
+package importer
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/kustomize/kyaml/kio"
+	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
+)
+
+// markedValues finds the markers as Flux does: JSON in the line comment of a scalar. Each key is the object's name and a path.
+func markedValues(t *testing.T, documents string) map[string]string {
+	t.Helper()
+	objects, err := kio.FromBytes([]byte(documents))
+	if err != nil {
+		t.Fatalf("%v:\n%s", err, documents)
+	}
+	policies := map[string]string{}
+	var walk func(path string, node *kyaml.Node)
+	walk = func(path string, node *kyaml.Node) {
+		var marker map[string]string
+		if node.Kind == kyaml.ScalarNode && json.Unmarshal([]byte(strings.TrimLeft(node.LineComment, "#")), &marker) == nil {
+			policies[path] = marker["$imagepolicy"]
+		}
+		for n, child := range node.Content {
+			if node.Kind == kyaml.SequenceNode {
+				walk(fmt.Sprintf("%s[%d]", path, n), child)
+			} else if n%2 == 1 {
+				walk(path+"."+node.Content[n-1].Value, child)
+			}
+		}
+	}
+	for _, object := range objects {
+		walk(object.GetName(), object.YNode())
+	}
+	return policies
+}
+
+func mark(policy string) string { return ` # {"$imagepolicy": "` + policy + `"}` }
+
+// withPod returns a Deployment whose pod has the given lines.
+func withPod(name string, lines ...string) string {
+	return fmt.Sprintf(`apiVersion: apps/v1
+kind: Deployment
+metadata: {name: %[1]s}
+spec:
+  selector: {matchLabels: {app: %[1]s}}
+  template:
+    metadata:
+      labels:
+        app: %[1]s
+    spec:
+      %[2]s
+`, name, strings.Join(lines, "\n      "))
+}
+
+func TestImagePolicyMarkersStayOnTheirValues(t *testing.T) {
+	const others = "web.spec.deployment.spec.template.spec.containers"
+	web := withPod("web", "containers:", "- name: web", "  image: shop:1"+mark("f:shop"))
+	api := withPod("api", "containers:", "- name: web", "  image: shop:1"+mark("f:api"))
+	item := func(document string) string {
+		return "- " + strings.ReplaceAll(strings.TrimSpace(document), "\n", "\n  ") + "\n"
+	}
+	onlyImage := map[string]string{"web.spec.image": "f:shop"}
+	both := map[string]string{"web.spec.image": "f:shop", "api.spec.image": "f:api"}
+
+	for name, tc := range map[string]struct {
+		input string
+		want  map[string]string
+	}{
+		"the main container": {web, onlyImage},
+		"CRLF":               {strings.ReplaceAll(web+"---\n"+api, "\n", "\r\n"), both},
+		"several documents":  {web + "---\n" + api + "---\n" + withPod("db", "containers: [{name: web, image: 'shop:1'}]"), both},
+		"a List":             {"apiVersion: v1\nkind: List\nitems:\n" + item(api) + item(web), both},
+		"a quoted image":     {withPod("web", "containers:", `- image: "shop:1"`+mark("f:shop"), "  name: web"), onlyImage},
+		"a block scalar":     {withPod("web", "containers:", "- name: web", "  image: >-"+mark("f:shop"), "    shop:1"), onlyImage},
+		"flow style":         {withPod("web", "containers: [{", "  image: 'shop:1',"+mark("f:shop"), "  name: web}]"), onlyImage},
+		"a comment after a brace, which Flux ignores": {
+			input: withPod("web", "containers:", "- {name: web, image: 'shop:1'}"+mark("f:shop")),
+			want:  map[string]string{},
+		},
+		"another comment": {
+			input: withPod("web", "containers:", "- name: web", `  image: shop:1 # {"owner": "me"}`),
+			want:  map[string]string{},
+		},
+		"containers with the same image, of which one is pinned": {
+			input: withPod("web",
+				"initContainers:", "- name: migrate", "  image: shop:1"+mark("f:migrate"),
+				"containers:", "- name: pinned", "  image: shop:1",
+				"- name: proxy", "  image: shop:1"+mark("f:proxy"),
+				"- name: web", "  image: shop:1"+mark("f:shop")),
+			want: map[string]string{"web.spec.image": "f:shop", "web.spec.initContainers[0].image": "f:migrate", others + "[1].image": "f:proxy"},
+		},
+		"an alias and a merge key": {
+			input: withPod("web",
+				"containers:", "- &web", "  name: web", "  image: &image shop:1"+mark("f:shop"),
+				"initContainers:", "- {name: migrate, image: *image}", "- {<<: *web, name: warm}"),
+			want: map[string]string{"web.spec.image": "f:shop", "web.spec.initContainers[0].image": "f:shop", "web.spec.initContainers[1].image": "f:shop"},
+		},
+		"parts of the image in a label, variables and an argument": {
+			input: strings.Replace(withPod("web", "containers:", "- name: web", "  image: shop:1", "  env:",
+				"  - name: TAG", "    value: '1'"+mark("f:shop:tag"),
+				"  - name: DIGEST", "    value: sha256:"+strings.Repeat("0", 128)+mark("f:shop:digest"),
+				"  args:", "  - --job-image", "  - shop"+mark("f:shop:name")),
+				"        app: web\n", "        app: web\n        example.com/built: v1"+mark("f:shop:tag")+"\n", 1),
+			want: map[string]string{
+				"web.spec.env[0].value": "f:shop:tag", "web.spec.env[1].value": "f:shop:digest",
+				"web.spec.args[1]": "f:shop:name", "web.spec.podLabels.example.com/built": "f:shop:tag",
+			},
+		},
+		"an annotation of the Service": {
+			input: web + "---\napiVersion: v1\nkind: Service\nspec: {selector: {app: web}, ports: [{port: 80}]}\n" +
+				"metadata:\n  name: web\n  annotations:\n    built: v1" + mark("f:shop:tag"),
+			want: map[string]string{"web.spec.image": "f:shop", "web.spec.serviceAnnotations.built": "f:shop:tag"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			stdout, _ := mustRun(t, tc.input, "-f-")
+			if diff := cmp.Diff(tc.want, markedValues(t, stdout)); diff != "" {
+				t.Errorf("markers (-want +got):\n%s\n%s", diff, stdout)
+			}
+		})
+	}
+}
