@@ -40,7 +40,7 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 		for _, object := range objects {
 			if object != nil && !seen[keyOf(object)] && metav1.GetControllerOf(object) == nil && !isAPIServer(object) {
 				seen[keyOf(object)] = true
-				list = append(list, LeftOut{Object: object, Reference: referenceTo(object), Reason: reason})
+				list = append(list, LeftOut{Object: object, Reference: ReferenceTo(object), Reason: reason})
 			}
 		}
 	}
@@ -98,7 +98,8 @@ func (p *Plan) compareMetadata(app *v1alpha1.Application) {
 	}
 }
 
-func referenceTo(object *unstructured.Unstructured) string {
+// ReferenceTo names an object as TYPE/NAME.
+func ReferenceTo(object *unstructured.Unstructured) string {
 	return strings.ToLower(object.GetKind()) + "/" + object.GetName()
 }
 

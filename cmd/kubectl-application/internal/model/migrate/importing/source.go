@@ -34,11 +34,11 @@ type Source struct {
 	optionalChildren []*unstructured.Unstructured
 	// neighbours has the other objects of the namespace or the files.
 	neighbours *Objects
+	// markers has Flux's markers in the manifests of the Deployment and the Service.
+	markers map[*desired.Kind]deploytools.Markers
 	// included lists the objects that the conversion has put into the Application, and obstacles says why others stay outside.
 	included  []*unstructured.Unstructured
 	obstacles map[*unstructured.Unstructured]string
-	// markers has Flux's markers in the manifests of the Deployment and the Service.
-	markers map[*desired.Kind]deploytools.Markers
 	// current is the Deployment in the cluster. It is the manifest if the cluster lacks the Deployment, or was not read.
 	current *unstructured.Unstructured
 	// scaler names the controller that manages the replica count. It is empty if users do.

@@ -37,7 +37,7 @@ type workload struct {
 func (o *Objects) addWorkload(object *unstructured.Unstructured) {
 	switch kind := object.GroupVersionKind(); {
 	case slices.Contains(workloadKinds, kind):
-		o.workloads = append(o.workloads, workload{object, referenceTo(object), podLabels(object)})
+		o.workloads = append(o.workloads, workload{object, ReferenceTo(object), podLabels(object)})
 	case kind == appobject.Application.GroupVersionKind():
 		pods := labels.Merge(labelsAt(object, "spec", "selector", "matchLabels"), labelsAt(object, "spec", "podLabels"))
 		o.workloads = append(o.workloads, workload{object, "deployment/" + object.GetName(), pods})
