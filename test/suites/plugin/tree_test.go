@@ -54,6 +54,15 @@ $`))
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 
+	It("lends no ready pods of a stranger's Deployment to the status", func(ctx SpecContext) {
+		kubectlSucceedsHere(ctx, "create", "deployment", "web", "--image=a:1")
+		kubectlSucceedsHere(ctx, "rollout", "status", "deployment/web")
+		applySpec(ctx, "{image: 'b:1'}")
+		Eventually(ctx, func() string { return plugin(ctx, "status").stdout }).Should(ContainSubstring("ResourceExists"))
+		Expect(plugin(ctx, "status").stdout).NotTo(ContainSubstring("1/1"))
+		Expect(plugin(ctx, "status", "web").stdout).To(And(ContainSubstring("kubectl describe deployment/web"), Not(ContainSubstring("1/1"))))
+	})
+
 	It("polls with status --watch if a gateway rejects each watch", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		proxy, kubeconfig := startWaitProxy()

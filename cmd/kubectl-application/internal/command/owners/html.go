@@ -28,9 +28,6 @@ func (o *options) writePage(ctx context.Context, subjects []*owners.Subject) err
 		if err != nil {
 			return err
 		}
-		if o.filter.Redact {
-			hideQuotes(found)
-		}
 		app, err := page.Of(o.factory.Target(s.Application.Namespace), found, o.filter.Redact)
 		if err != nil {
 			return err
@@ -39,15 +36,6 @@ func (o *options) writePage(ctx context.Context, subjects []*owners.Subject) err
 	}
 	p.Title = "Field owners: " + strings.Join(names, ", ")
 	return page.Write(o.factory.Out, p)
-}
-
-// hideQuotes hides the secret values that the Application's status quotes, as from the denial of a webhook.
-func hideQuotes(s *snapshot.State) {
-	quotes, status := s.Quotes(), &s.App.Status
-	status.Message = quotes.Hide(status.Message)
-	for i := range status.Conditions {
-		status.Conditions[i].Message = quotes.Hide(status.Conditions[i].Message)
-	}
 }
 
 // stateOf loads the state of the subject's Application from the cluster. With --filename, it builds the state from the

@@ -128,7 +128,7 @@ func (s *server) list(ctx context.Context, c *kube.Client, from *source) (page.P
 	list := &status.List{Target: s.target, Redact: s.redact}
 	err := snapshot.EachWithBudgets(ctx, c, s.scope, func(found *snapshot.State) {
 		from.kinds.Add(found)
-		list.Add(page.WithoutStranger(found))
+		list.Add(found)
 	})
 	reports, unread := list.Reports()
 	p := page.Page{List: status.OutagesFirst(reports), Redacted: s.redact, Trouble: unread}

@@ -7,6 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -184,4 +185,15 @@ func (s *State) JoinErr(failed error) error {
 		}
 	}
 	return failed
+}
+
+// WithoutStranger returns the state without a Deployment that only has the Application's name. Its pods say nothing about the Application.
+func (s *State) WithoutStranger() *State {
+	child, err := s.Child(appobject.Deployment)
+	if err != nil || child.SkipReason() == "" || metav1.IsControlledBy(child.Live, s.App) {
+		return s
+	}
+	own := *s
+	own.Deployment, own.ReplicaSets, own.Pods = nil, nil, nil
+	return &own
 }

@@ -14,7 +14,7 @@ import (
 type List struct {
 	// Target selects the cluster and the namespace in suggested commands.
 	Target func(namespace string) shell.Target
-	// Redact hides the values of environment variables.
+	// Redact hides the values of environment variables, also where a message quotes them.
 	Redact bool
 
 	reports []*Report
@@ -30,7 +30,9 @@ func (l *List) Add(s *snapshot.State) {
 	}
 	if l.Redact {
 		conflicts.Redact(conflicting)
+		s.HideQuotes()
 	}
+	s = s.WithoutStranger()
 	target := l.Target(s.App.Namespace)
 	l.reports = append(l.reports, diagnose(target, s, conflicting, plans).report(target, s))
 }
