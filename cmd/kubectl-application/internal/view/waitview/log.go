@@ -49,8 +49,5 @@ func (p *Progress) SuggestLogs() {
 
 // LogCommand prints the command that reads the log of a failed container.
 func (p *Progress) LogCommand(command string) {
-	if p.isScreen {
-		p.ErrOut.Blank()
-	}
-	p.ErrOut.Command("To read the log of the failing container", command)
+	p.command("To read the log of the failing container", command)
 }

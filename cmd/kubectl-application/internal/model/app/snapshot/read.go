@@ -24,29 +24,21 @@ func EachSelected(ctx context.Context, c *kube.Client, names []string, scope kub
 	if len(names) == 0 {
 		return Each(ctx, c, scope, visit)
 	}
-	all, err := find(ctx, c, names)
-	if err != nil {
-		return err
-	}
-	for _, s := range all {
-		visit(s)
-	}
-	return nil
-}
-
-// find reads the named Applications, each once and sorted by name.
-func find(ctx context.Context, c *kube.Client, names []string) ([]*State, error) {
 	var all []*State
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		s, err := Read(ctx, c, name)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		all = append(all, s)
 	}
 	slices.SortFunc(all, byName)
+
 	// "web" and "application/web" name the same Application.
-	return slices.CompactFunc(all, func(a, b *State) bool { return byName(a, b) == 0 }), nil
+	for _, s := range slices.CompactFunc(all, func(a, b *State) bool { return byName(a, b) == 0 }) {
+		visit(s)
+	}
+	return nil
 }
 
 func byName(a, b *State) int {

@@ -3,7 +3,6 @@ package snapshot
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -33,33 +32,33 @@ func ReadEndpoints(ctx context.Context, c *kube.Client, all ...*State) {
 	if len(byService) == 0 {
 		return
 	}
-	options, list := []client.ListOption{client.InNamespace(c.Namespace)}, &discoveryv1.EndpointSliceList{}
+	options := []client.ListOption{client.InNamespace(c.Namespace)}
 	if len(all) == 1 {
 		options = append(options, client.MatchingLabels{discoveryv1.LabelServiceName: all[0].Service.Name})
 	}
-	keep := func(page *discoveryv1.EndpointSliceList) error {
-		list.Items = append(list.Items, slices.DeleteFunc(page.Items, func(slice discoveryv1.EndpointSlice) bool {
-			return byService[client.ObjectKey{Namespace: slice.Namespace, Name: slice.Labels[discoveryv1.LabelServiceName]}] == nil
-		})...)
-		return nil
-	}
-	if kube.Pages(ctx, c, discoveryv1.SchemeGroupVersion.WithKind("EndpointSliceList"), keep, options...) != nil {
-		return
-	}
-	for _, s := range byService {
-		s.Endpoints = &Endpoints{}
-	}
-	for i := range list.Items {
-		slice := &list.Items[i]
-		s := byService[client.ObjectKey{Namespace: slice.Namespace, Name: slice.Labels[discoveryv1.LabelServiceName]}]
-		if s != nil && carriesTraffic(slice, s.Service) {
-			s.Endpoints.Total += len(slice.Endpoints)
+	ready, total := map[*State]int{}, map[*State]int{}
+	count := func(page *discoveryv1.EndpointSliceList) error {
+		for i := range page.Items {
+			slice := &page.Items[i]
+			s := byService[client.ObjectKey{Namespace: slice.Namespace, Name: slice.Labels[discoveryv1.LabelServiceName]}]
+			if s == nil || !carriesTraffic(slice, s.Service) {
+				continue
+			}
+			total[s] += len(slice.Endpoints)
 			for _, endpoint := range slice.Endpoints {
 				if ptr.Deref(endpoint.Conditions.Ready, true) {
-					s.Endpoints.Ready++
+					ready[s]++
 				}
 			}
 		}
+		return nil
+	}
+	if kube.Pages(ctx, c, discoveryv1.SchemeGroupVersion.WithKind("EndpointSliceList"), count, options...) != nil {
+		return
+	}
+
+	for _, s := range byService {
+		s.Endpoints = &Endpoints{Ready: ready[s], Total: total[s]}
 	}
 }
 

@@ -153,9 +153,7 @@ func (s *State) Live(object appobject.ID) *unstructured.Unstructured {
 
 // Controlled returns the live children that the Application controls.
 func (s *State) Controlled() []*children.Child {
-	return slices.DeleteFunc(slices.Clone(s.Children), func(child *children.Child) bool {
-		return child.Live == nil || !kube.Controls(s.Application, child.Live)
-	})
+	return slices.DeleteFunc(slices.Clone(s.Children), func(child *children.Child) bool { return !child.IsAdopted() })
 }
 
 // storeTyped sets s.Deployment or s.Service from a live child. It ignores other kinds.

@@ -17,8 +17,7 @@ import (
 func fromStatus(s *snapshot.State) []Conflict {
 	managed, _ := managedfields.Parse(s.Application.GetManagedFields()) // an entry that cannot be parsed owns no field
 	var found []Conflict
-	for i := range s.App.Status.Conflicts {
-		entry := &s.App.Status.Conflicts[i]
+	for _, entry := range s.App.Status.Conflicts {
 		owner := ownership.Conflict{
 			Field: entry.Field, Manager: entry.Manager, Operation: entry.Operation,
 			Subresource: entry.Subresource, APIVersion: entry.APIVersion,

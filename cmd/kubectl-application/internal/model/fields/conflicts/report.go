@@ -51,7 +51,19 @@ func (g Group) isFirm() bool {
 }
 
 // Effect describes how the conflicts affect the object's updates.
-func (g Group) Effect() string { return g[0].effect(len(g), g.isFirm()) }
+func (g Group) Effect() string {
+	c := &g[0]
+	switch {
+	case c.Kind == v1alpha1.Kind:
+		return fmt.Sprintf("%s: other managers have overwritten %s of the status", c.Reference(), words.Count(len(g), "field"))
+	case g.isFirm():
+		return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Yield cannot yield a whole container, or a field of another API version)",
+			c.Reference(), words.Count(len(g), "conflict"))
+	case c.Policy == v1alpha1.ConflictYield:
+		return fmt.Sprintf("%s: the operator yields %s, and applies the rest (conflictPolicy Yield)", c.Reference(), words.Count(len(g), "field"))
+	}
+	return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Abort)", c.Reference(), words.Count(len(g), "conflict"))
+}
 
 // Notes returns the Effect on each object, and then the Remarks.
 func (c Report) Notes() (notes []string) {
@@ -109,19 +121,4 @@ func (c *Conflict) Ports() (live, desired string) {
 		return "", ""
 	}
 	return livePort[1] + "/" + livePort[2], desiredPort[1] + "/" + desiredPort[2]
-}
-
-// effect describes how the n conflicts of an object affect its updates. IsFirm is set if at least one of them cannot be
-// yielded.
-func (c *Conflict) effect(n int, isFirm bool) string {
-	switch {
-	case c.Kind == v1alpha1.Kind:
-		return fmt.Sprintf("%s: other managers have overwritten %s of the status", c.Reference(), words.Count(n, "field"))
-	case isFirm:
-		return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Yield cannot yield a whole container, or a field of another API version)",
-			c.Reference(), words.Count(n, "conflict"))
-	case c.Policy == v1alpha1.ConflictYield:
-		return fmt.Sprintf("%s: the operator yields %s, and applies the rest (conflictPolicy Yield)", c.Reference(), words.Count(n, "field"))
-	}
-	return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Abort)", c.Reference(), words.Count(n, "conflict"))
 }

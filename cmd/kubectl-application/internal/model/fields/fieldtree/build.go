@@ -113,17 +113,9 @@ func (b *builder) add(parent, child *Node, content any, element fieldpath.PathEl
 // manifest.
 func fieldNames(node *Node, content map[string]any) []string {
 	names, key := slices.Sorted(maps.Keys(content)), keyNames(node)
-	if len(key) == 0 {
-		return names
-	}
-	rank := func(name string) int {
-		if slices.Contains(key, name) {
-			return 0
-		}
-		return 1
-	}
-	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
-	return names
+	first := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(key, name) })
+	rest := slices.DeleteFunc(names, func(name string) bool { return slices.Contains(key, name) })
+	return append(first, rest...)
 }
 
 // keyNames returns the names of a list item's key fields, or nil if the node is not a keyed item.
@@ -190,27 +182,21 @@ func withoutManagedFields(content map[string]any) map[string]any {
 	if !ok {
 		return content
 	}
-	if _, ok := metadata["managedFields"]; !ok {
-		return content
-	}
 	content, metadata = maps.Clone(content), maps.Clone(metadata)
 	delete(metadata, "managedFields")
 	content["metadata"] = metadata
 	return content
 }
 
-// split returns the errors that were joined into one.
+// split returns the errors that errors.Join has combined.
 func split(err error) []error {
-	if err == nil {
-		return nil
-	}
 	if joined, ok := errors.AsType[interface {
 		error
 		Unwrap() []error
 	}](err); ok {
 		return joined.Unwrap()
 	}
-	return []error{err}
+	return nil
 }
 
 // asValue converts a scalar to the value type of path elements.

@@ -1,10 +1,8 @@
 package reassign
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -16,6 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -35,12 +34,8 @@ func CheckManager(s *snapshot.State, selection *children.Selection) (warning str
 	if slices.Contains(known, name) {
 		return "", nil
 	}
-	quoted := make([]string, 0, len(known))
-	for _, other := range known {
-		quoted = append(quoted, fmt.Sprintf("%q", other))
-	}
 	message := fmt.Sprintf("manager %q owns no field in the objects of Application %s: their other managers are %s",
-		name, s.App.Name, cmp.Or(strings.Join(quoted, ", "), "none"))
+		name, s.App.Name, owners.QuoteAll(known))
 	suggestion := words.DidYouMean(name, known)
 	looksMisspelt := suggestion != "" && !isDroppedByPlugin(name)
 	if len(conflicting) > 0 || looksMisspelt {

@@ -38,11 +38,13 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 	t := &taker{child: child, rewrite: rewrite, manager: selection.Manager, dropped: fieldpath.NewSet()}
 
 	// Take the desired fields that the user has named or, with AllClaims, all that the manager owns.
+	var named []fieldpath.Path
 	for _, text := range selection.Fields[child.Object] {
 		path, err := parseField(child, text)
 		if err != nil {
 			return nil, err
 		}
+		named = append(named, path)
 		t.takeDesired(path)
 	}
 	if selection.AllClaims {
@@ -64,8 +66,8 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		}
 	}
 
-	for _, text := range selection.Fields[child.Object] {
-		if err := t.checkTaken(text); err != nil {
+	for _, path := range named {
+		if err := t.checkTaken(path); err != nil {
 			return nil, err
 		}
 	}
@@ -198,12 +200,7 @@ func (t *taker) reportOutsideSpec(endedClaims *fieldpath.Set, originalEntries ma
 			continue
 		}
 		mentioned.Insert(path)
-		var from []managedfields.Manager
-		for _, entry := range originalEntries {
-			if managedfields.Holds(entry.Fields, path) {
-				from = append(from, entry.Manager)
-			}
-		}
+		from := managersOf(originalEntries.Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, path) }))
 		t.changes = append(t.changes, FieldChange{Path: path, From: slices.Compact(from), Live: t.child.LiveAt(path), OutsideSpec: true})
 	}
 }
@@ -271,11 +268,7 @@ func (t *taker) report(path fieldpath.Path, from []managedfields.Manager) {
 
 // checkTaken returns an error if nothing was taken at a named path, because the field is neither desired nor
 // conflicting.
-func (t *taker) checkTaken(text string) error {
-	path, err := parseField(t.child, text)
-	if err != nil {
-		return err
-	}
+func (t *taker) checkTaken(path fieldpath.Path) error {
 	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return managedfields.IsWithin(c.Path, path) }) {
 		return nil
 	}
@@ -328,6 +321,6 @@ func TakeSelected(s *snapshot.State, selection *children.Selection) ([]*Change, 
 // losesAllClaims reports whether selection.AllClaims is set, and the selected manager has claims on a child that the operator
 // manages.
 func losesAllClaims(child *children.Child, selection *children.Selection) bool {
-	return selection.AllClaims && child.Intent != nil && child.Live != nil && child.SkipReason() == "" &&
+	return selection.AllClaims && child.IsManaged() &&
 		slices.ContainsFunc(entriesOf(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
 }

@@ -44,13 +44,8 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	}
 	change := &Change{Verb: VerbTake, Child: child, ManagedFields: entries, After: child.WithManagedFields(entries), move: m}
 	fieldsOf(claims.AllFields()).Iterate(func(path fieldpath.Path) {
-		field := FieldChange{Path: path.Copy(), OutsideSpec: !child.IsDesired(path)}
-		for _, claim := range claims {
-			if managedfields.Holds(claim.Fields, path) {
-				field.From = append(field.From, claim.Manager)
-			}
-		}
-		change.Fields = append(change.Fields, field)
+		holders := claims.Filter(func(e managedfields.Entry) bool { return managedfields.Holds(e.Fields, path) })
+		change.Fields = append(change.Fields, FieldChange{Path: path.Copy(), From: managersOf(holders), OutsideSpec: !child.IsDesired(path)})
 	})
 	return change, nil
 }

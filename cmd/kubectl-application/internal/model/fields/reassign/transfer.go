@@ -32,7 +32,7 @@ type Transfer struct {
 // given, only the fields within them move. The status stays with its writer, because an apply to the main resource
 // cannot own it.
 func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, to managedfields.Manager, paths []string) (*Transfer, error) {
-	managed, rewrite, err := ownersOf(c, live)
+	managed, rewrite, err := ownersOf(live, func() (*ownership.Intent, error) { return intentOf(c, live) })
 	if err != nil {
 		return nil, err
 	}
@@ -89,12 +89,12 @@ var statusField = fieldpath.FieldNameElement("status")
 
 // ownersOf returns the entries against which the API server checks an apply, and a rewrite of them. For an object
 // without managedFields, the API server assigns all fields to the manager before-first-apply.
-func ownersOf(c *kube.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
+func ownersOf(live *unstructured.Unstructured, newIntent func() (*ownership.Intent, error)) (managedfields.Entries, *ownership.Rewrite, error) {
 	rewrite, err := ownership.NewRewrite(live)
 	if !errors.Is(err, ownership.ErrNoRecord) {
 		return managedfields.Recorded(live), rewrite, err
 	}
-	intent, err := intentOf(c, live)
+	intent, err := newIntent()
 	if err != nil {
 		return nil, nil, err
 	}

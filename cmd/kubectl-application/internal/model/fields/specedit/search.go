@@ -112,10 +112,9 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 	combined := editOf(k.Edited, nil)
 	tried := make([]string, 0, len(fields))
 	for _, field := range fields {
-		for steps := range k.newConflict(combined.Edited, child, field).candidates(options) {
-			combined.extend(steps)
+		if candidates := k.newConflict(combined.Edited, child, field).candidates(options); len(candidates) > 0 {
+			combined.extend(candidates[0])
 			tried = append(tried, field.Field)
-			break
 		}
 	}
 	if len(tried) == 0 {
@@ -132,7 +131,7 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 
 // resolveOne applies the first candidate edit that ends a field's conflict, and reports whether there was one.
 func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, options Options) bool {
-	for steps := range k.newConflict(k.Edited, child, field).candidates(options) {
+	for _, steps := range k.newConflict(k.Edited, child, field).candidates(options) {
 		if k.checks >= maxChecks {
 			break
 		}

@@ -84,20 +84,16 @@ func (p *Plan) missingReferences(ctx context.Context, c client.Reader) (string, 
 // checkReferences fails if the restored pods need a missing object. It only warns if the user has named the revision.
 func (r *request) checkReferences(ctx context.Context, c client.Reader, p *Plan, isNamed bool) error {
 	missing, err := p.missingReferences(ctx, c)
-	if err != nil {
+	if err != nil || missing == "" {
 		return err
 	}
-	switch {
-	case missing == "":
-		return nil
-	case !isNamed:
+	if !isNamed {
 		return fmt.Errorf("cannot roll back Application %s to revision %d: its pods cannot start without these missing objects: %s. "+
 			"Create them, or choose a revision with --to-revision. List the revisions:\n  %s",
 			r.state.App.Name, p.number, missing, HistoryCommand(r.target, r.state.App.Name))
-	default:
-		p.warnOfMissing(p.number, missing)
-		return nil
 	}
+	p.warnOfMissing(p.number, missing)
+	return nil
 }
 
 // checkReferencesOfChoices warns if the spec's release or the running one needs a missing object.

@@ -2,7 +2,6 @@ package rollback
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -17,7 +16,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/traffic"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -56,14 +54,12 @@ func (p *Plan) checkService() error {
 	if err := p.warnOfRemovedValues(child); err != nil {
 		return err
 	}
-	next, err := child.Merged()
+	ofSpec, service, err := child.Services()
 	if err != nil {
 		return err
 	}
-	service := &corev1.Service{}
 	desired := &appsv1.Deployment{}
-	converter := runtime.DefaultUnstructuredConverter
-	if err := errors.Join(converter.FromUnstructured(next.Object, service), converter.FromUnstructured(p.desired, desired)); err != nil {
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(p.desired, desired); err != nil {
 		return err
 	}
 
@@ -84,7 +80,8 @@ func (p *Plan) checkService() error {
 	// No working part is lost, but other parts may miss the restored pods.
 	if !traffic.Selects(service, change.Pods) {
 		if !slices.ContainsFunc(change.Pending, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
-			return p.warnOfUnmatchedSelector(child, change.Pods) // the Service may be meant for other pods
+			p.warnOfUnmatchedSelector(ofSpec, change.Pods) // the Service may be meant for other pods
+			return nil
 		}
 		p.warn("%s does not match the pod labels of revision %d, so the Service reaches no pod until you change its selector",
 			p.serviceField(service, selectorPath).name, p.number)
@@ -112,17 +109,12 @@ func (p *Plan) refusalFor(service *corev1.Service, loss *traffic.Loss) error {
 }
 
 // warnOfUnmatchedSelector warns if the spec's own selector misses the restored pods. Another manager's selector is no reason to warn.
-func (p *Plan) warnOfUnmatchedSelector(service *children.Child, restored *corev1.PodTemplateSpec) error {
-	desired := &corev1.Service{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(service.Intent.Object().Object, desired); err != nil {
-		return err
-	}
+func (p *Plan) warnOfUnmatchedSelector(desired *corev1.Service, restored *corev1.PodTemplateSpec) {
 	if len(desired.Spec.Selector) > 0 && !reach.Selects(&desired.Spec, restored) {
 		p.warn("%s does not match the pod labels of revision %d, so the Service will not reach the restored pods: "+
 			"apply the file of that release, unless the Service is meant for other pods",
 			p.serviceField(desired, selectorPath).name, p.number)
 	}
-	return nil
 }
 
 // warnOfPorts warns of each port whose target the restored pods do not declare.

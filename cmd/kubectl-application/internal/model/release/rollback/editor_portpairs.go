@@ -26,7 +26,6 @@ type containerPort struct {
 	name     string
 }
 
-// String returns the port for a message.
 func (p containerPort) String() string {
 	if p.name == "" {
 		return fmt.Sprintf("%d/%s", p.number, p.protocol)

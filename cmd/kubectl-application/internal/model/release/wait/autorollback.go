@@ -69,11 +69,11 @@ func (t *Tracker) CheckRollback(s *snapshot.State, v Verdict, now time.Time) err
 	}
 
 	// The revision must be new with this release.
-	age := t.ageOf(s, current)
-	if age.refusal != nil {
-		return age.refusal
+	hasRolledOut, refusal := t.ageOf(s, current)
+	if refusal != nil {
+		return refusal
 	}
-	if !age.hasRolledOut && !t.hasRolledOut {
+	if !hasRolledOut && !t.hasRolledOut {
 		return nil // the rollout itself has failed, as with an image that cannot be pulled
 	}
 

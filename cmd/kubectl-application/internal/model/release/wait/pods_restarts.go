@@ -66,12 +66,9 @@ func (c restartCounts) next(pods []corev1.Pod, now time.Time) restartCounts {
 	return after
 }
 
-// recent returns the latest restart within restartWindow, or nil. The pods must be part of the last observation.
+// recent returns the latest restart within restartWindow, or nil. The pods must be active, and part of the last observation.
 func (c restartCounts) recent(pods []*corev1.Pod, now time.Time) (latest *restart) {
 	for _, pod := range pods {
-		if !isActive(pod) {
-			continue
-		}
 		for _, container := range containersOf(pod) {
 			at := c[containerKey{pod.UID, container.Name}].restartTime(&container, now)
 			if now.Sub(at) >= restartWindow {
