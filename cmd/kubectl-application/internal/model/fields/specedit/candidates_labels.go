@@ -1,7 +1,6 @@
 package specedit
 
 import (
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -13,7 +12,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 var commonLabelsPath = fieldpath.MakePathOrDie("spec", "labels")
@@ -37,43 +35,41 @@ func sharers(child *children.Child, source desired.Source) (others []appobject.I
 	return others
 }
 
-// ownLabel returns the place in the spec that overrides a field of spec.labels for one child.
-func ownLabel(object appobject.ID, source desired.Source) (fieldpath.Path, error) {
+// ownLabel returns the place in the spec that overrides a field of spec.labels for one child, or nil if there is none.
+func ownLabel(object appobject.ID, source desired.Source) fieldpath.Path {
 	switch object {
 	case appobject.Deployment:
-		return spec.LongPath(labelPath(source)), nil
+		return spec.LongPath(labelPath(source))
 	case appobject.Service:
-		return slices.Concat(fieldpath.MakePathOrDie("spec", "serviceLabels"), source.Path[len(commonLabelsPath):]), nil
-	default:
-		return nil, fmt.Errorf("only %s sets that label of the %s", words.Path(source.Path), object)
+		return slices.Concat(fieldpath.MakePathOrDie("spec", "serviceLabels"), source.Path[len(commonLabelsPath):])
 	}
+	return nil
 }
 
 // setForChild is like set, but changes spec.labels only if all children that get the label have the value already.
-func (c *conflict) setForChild(source desired.Source, value any) (candidate, error) {
+func (c *conflict) setForChild(source desired.Source, value any) candidate {
 	if !slices.ContainsFunc(sharers(c.child, source), func(other appobject.ID) bool { return c.liveIn(other, labelPath(source)) != value }) {
 		return set(c.application, source, value)
 	}
-	var err error
-	source.Path, err = ownLabel(c.child.Object, source)
-	if err != nil {
-		return nil, err
+	source.Path = ownLabel(c.child.Object, source)
+	if source.Path == nil {
+		return nil
 	}
 	return add(source, value)
 }
 
 // dropForChild is like drop, but the other children keep a label that leaves spec.labels.
-func dropForChild(application *unstructured.Unstructured, child *children.Child, source desired.Source) (candidate, error) {
-	edit, err := drop(application, source)
-	if err != nil {
-		return nil, err
+func dropForChild(application *unstructured.Unstructured, child *children.Child, source desired.Source) candidate {
+	edit := drop(application, source)
+	if len(edit) == 0 {
+		return nil
 	}
 	for _, other := range sharers(child, source) {
-		place, err := ownLabel(other, source)
-		if err != nil {
-			return nil, err
+		place := ownLabel(other, source)
+		if place == nil {
+			return nil
 		}
 		edit = append(edit, spec.Step{Path: place, After: ownership.ValueAt(application.Object, source.Path)})
 	}
-	return edit, nil
+	return edit
 }

@@ -195,8 +195,7 @@ func (c *conflict) portEdit() candidate {
 		// Ingresses and monitors refer to the name in the Service, which would otherwise follow.
 		steps = []spec.Step{{Path: port.field("name"), After: live}, {Path: port.field("servicePortName"), After: *port.ServicePortName}}
 	}
-	edit, _ := change(c.application, steps...)
-	return edit
+	return change(c.application, steps...)
 }
 
 // switchTargets returns the step that toggles spec.targetPortsByNumber, if every target that it changes gets its live value.

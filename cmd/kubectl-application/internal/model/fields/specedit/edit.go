@@ -1,10 +1,8 @@
 package specedit
 
 import (
-	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -12,7 +10,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Edit is a change of an Application's spec.
@@ -23,52 +20,44 @@ type Edit struct {
 }
 
 // candidate is the steps of an edit that has not been made yet. It holds no copy of the Application, because each conflict has several.
+// A function that cannot make its edit returns no steps.
 type candidate []spec.Step
 
-// set returns the candidate that gives a field of the spec a value. It fails if the field cannot have the value, or if its
-// parent is missing.
-func set(application *unstructured.Unstructured, field desired.Source, value any) (candidate, error) {
-	if err := checkValue(field, value); err != nil {
-		return nil, err
-	}
-	return change(application, spec.Step{Path: field.Path, After: value})
+// set returns the candidate that gives a field of the spec a value. The field must accept the value, and its parent must exist.
+func set(application *unstructured.Unstructured, field desired.Source, value any) candidate {
+	return change(application, add(field, value)...)
 }
 
 // add is like set, but creates the field and its missing parents in a partial object.
-func add(field desired.Source, value any) (candidate, error) {
-	return candidate{{Path: field.Path, After: value}}, checkValue(field, value)
-}
-
-func checkValue(field desired.Source, value any) error {
-	if text, _ := value.(string); len(field.Values) > 0 && !slices.Contains(field.Values, text) {
-		return fmt.Errorf("%s cannot be %s: it must be one of %s", words.Path(field.Path), words.Value(value, "nothing"), strings.Join(field.Values, ", "))
+func add(field desired.Source, value any) candidate {
+	text, _ := value.(string)
+	isAllowed := len(field.Values) == 0 || slices.Contains(field.Values, text)
+	if value == nil || !field.Settable || !isAllowed {
+		return nil
 	}
-	if value == nil || !field.Settable {
-		return fmt.Errorf("%s cannot be set to the value of another field", words.Path(field.Path))
-	}
-	return nil
+	return candidate{{Path: field.Path, After: value}}
 }
 
 // drop returns the candidate that removes a field, or a list item, from the spec.
-func drop(application *unstructured.Unstructured, field desired.Source) (candidate, error) {
+func drop(application *unstructured.Unstructured, field desired.Source) candidate {
 	if !field.Removable {
-		return nil, fmt.Errorf("%s cannot be removed", words.Path(field.Path))
+		return nil
 	}
 	return change(application, spec.Step{Path: field.Path})
 }
 
 // change returns steps as a candidate. Each step must change an existing list item, or a field of an existing object.
-func change(application *unstructured.Unstructured, steps ...spec.Step) (candidate, error) {
+func change(application *unstructured.Unstructured, steps ...spec.Step) candidate {
 	for _, step := range steps {
 		required := step.Path
 		if last := len(required) - 1; required[last].FieldName != nil {
 			required = required[:last]
 		}
 		if ownership.ValueAt(application.Object, required) == nil {
-			return nil, fmt.Errorf("the Application %s has no %s", application.GetName(), words.Path(required))
+			return nil
 		}
 	}
-	return steps, nil
+	return steps
 }
 
 // editOf makes the steps of a candidate in a copy of the Application.

@@ -100,24 +100,24 @@ func TestSpecEditsSetAndRemoveDesiredFieldsOfChildren(t *testing.T) {
 				c.object = appobject.Deployment
 			}
 			before, field := application(t), source(t, c.object, c.path)
-			set, err := set(before, field, c.value)
+			set := set(before, field, c.value)
 			if c.impossible {
-				if err == nil && field.Copied {
+				if len(set) > 0 && field.Copied {
 					t.Errorf("set: %v", set)
 				}
 				return
 			}
-			if err != nil {
-				t.Fatal(err)
+			if len(set) == 0 {
+				t.Fatal("no edit sets the field")
 			}
 			if value := desiredValue(t, editOf(before, set).Edited, c.object, c.path); !reflect.DeepEqual(value, c.value) {
 				t.Errorf("after setting the field, the desired value is %v", value)
 			}
-			drop, err := drop(before, field)
-			if (err != nil) != c.required {
-				t.Fatalf("removing the field returned %v", err)
+			drop := drop(before, field)
+			if (len(drop) == 0) != c.required {
+				t.Fatalf("removing the field returned %v", drop)
 			}
-			if err == nil {
+			if len(drop) > 0 {
 				if value := desiredValue(t, editOf(before, drop).Edited, c.object, c.path); value != nil {
 					t.Errorf("after removing the field, the desired value is still %v", value)
 				}
@@ -131,9 +131,9 @@ func TestSpecEditsSetAndRemoveDesiredFieldsOfChildren(t *testing.T) {
 
 // An empty map that remained in a partial object would be applied as a value.
 func TestDropRemovesEmptyParents(t *testing.T) {
-	dropped, err := drop(application(t), source(t, appobject.Service, ".spec.sessionAffinity"))
-	if err != nil {
-		t.Fatal(err)
+	dropped := drop(application(t), source(t, appobject.Service, ".spec.sessionAffinity"))
+	if len(dropped) == 0 {
+		t.Fatal("no edit removes the field")
 	}
 	if left, found, _ := unstructured.NestedFieldNoCopy(editOf(application(t), dropped).Edited.Object, "spec", "service"); found {
 		t.Errorf("spec.service still has %v", left)

@@ -20,8 +20,8 @@ func Unset(application *unstructured.Unstructured, child *children.Child, path f
 	if !exists || !source.Held || !source.Copied || !child.Intent.Fields().Has(path) {
 		return nil
 	}
-	steps, err := dropForChild(application, child, source)
-	if err != nil {
+	steps := dropForChild(application, child, source)
+	if len(steps) == 0 {
 		return nil
 	}
 	edit := editOf(application, steps)
