@@ -8,10 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/applyconfigurations"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
@@ -46,3 +48,9 @@ var (
 	operatorTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return schemas.NewTypeConverter(kube.Scheme()) })
 	allTypes      = sync.OnceValue(func() apimanagedfields.TypeConverter { return applyconfigurations.NewTypeConverter(kube.Scheme()) })
 )
+
+// ParsePath parses a field path in the API server's notation. The error names the part of the path that does not match
+// the object's schema.
+func ParsePath(object ID, path string) (fieldpath.Path, error) {
+	return ownership.ParsePath(TypesOf(object), object.GroupVersionKind(), path)
+}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
 const (
@@ -92,4 +93,13 @@ func Current(deployment *appsv1.Deployment, replicaSets []appsv1.ReplicaSet) *ap
 		}
 	}
 	return nil
+}
+
+// HasOutdatedCompletion reports whether the Deployment's condition Progressing still records the rollout of another
+// ReplicaSet. That happens if a rollout returns to an earlier template without surge pods, as under the strategy
+// Recreate. The Deployment controller then keeps no progress deadline. Only the message names the ReplicaSet.
+func HasOutdatedCompletion(d *appsv1.Deployment, current *appsv1.ReplicaSet) bool {
+	return !podhealth.RolloutOf(d).CompletedAt.IsZero() && slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
+		return c.Type == appsv1.DeploymentProgressing && strings.HasPrefix(c.Message, "ReplicaSet ") && !strings.Contains(c.Message, strconv.Quote(current.Name))
+	})
 }

@@ -126,3 +126,9 @@ func put(content any, path fieldpath.Path, value any, isBatch bool) any {
 	list.compact()
 	return list.items
 }
+
+// Step is a change of one field. Before is nil if the step adds the field, and After is nil if it removes the field.
+type Step struct {
+	Path          fieldpath.Path
+	Before, After any
+}

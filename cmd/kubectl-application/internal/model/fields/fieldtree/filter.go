@@ -109,3 +109,15 @@ func (t *Tree) Paths() []string {
 	})
 	return paths
 }
+
+// Selects reports whether a path from the command line names a field or one of its ancestors. The leading dot and the
+// quotes are optional.
+func Selects(text string, field fieldpath.Path) bool {
+	plain := func(path string) string { return strings.ReplaceAll(strings.TrimPrefix(path, "."), `"`, "") }
+	for n := range field {
+		if plain(field[:n+1].String()) == plain(text) {
+			return true
+		}
+	}
+	return false
+}
