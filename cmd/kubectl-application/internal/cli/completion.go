@@ -12,7 +12,6 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
@@ -43,11 +42,6 @@ func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *kube.Clie
 			return candidates(ctx, c, args)
 		})
 	}
-}
-
-// CompleteObjects offers the values of --object.
-func CompleteObjects(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	return appobject.Names(appobject.All...), cobra.ShellCompDirectiveNoFileComp
 }
 
 func (f *Factory) complete(

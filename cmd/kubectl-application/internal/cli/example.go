@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"k8s.io/utils/ptr"
 )
 
 // ExampleName stands for the name of an Application that the user has left out.
@@ -16,7 +15,7 @@ const ExampleName = "web"
 // UsageError returns the error for an incomplete command. It ends with a complete command that has the given arguments, for
 // the namespace and the cluster that the flags select.
 func (f *Factory) UsageError(problem string, example ...string) error {
-	target := f.Target(ptr.Deref(f.Config.Namespace, ""))
+	target := f.Target(f.ChosenNamespace())
 	return fmt.Errorf("%s. For example:\n  %s", problem, target.Kubectl(append([]string{"application"}, example...)...))
 }
 

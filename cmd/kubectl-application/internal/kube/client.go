@@ -66,7 +66,7 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 		if apierrors.IsNotFound(err) && !isAbsentKind(err) {
 			// A user who may not list Applications gets no suggestion.
 			known, _ := c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
-			err = withSuggestion(err, words.DidYouMean(name, known))
+			err = fmt.Errorf("%w%s", err, words.DidYouMean(name, known))
 		}
 		return nil, nil, err
 	}

@@ -11,19 +11,17 @@ import (
 )
 
 func (o *options) readFiles() ([]*owners.Subject, error) {
+	objects, err := o.input.All(o.factory.In)
+	if err != nil {
+		return nil, err
+	}
 	var subjects []*owners.Subject
-	for _, name := range o.input.Names() {
-		objects, err := o.input.Objects(name, o.factory.In)
-		if err != nil {
-			return nil, err
+	for _, object := range objects {
+		var notes []string
+		if len(object.GetManagedFields()) == 0 {
+			notes = append(notes, "kubectl get omits managedFields unless you pass --show-managed-fields.")
 		}
-		for _, object := range objects {
-			var notes []string
-			if len(object.GetManagedFields()) == 0 {
-				notes = append(notes, "kubectl get omits managedFields unless you pass --show-managed-fields.")
-			}
-			subjects = append(subjects, owners.New(object.Unstructured, notes...))
-		}
+		subjects = append(subjects, owners.New(object.Unstructured, notes...))
 	}
 	if len(subjects) == 0 {
 		return nil, fmt.Errorf("there is no object in %s", owners.QuoteAll(o.input.Names()))

@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
@@ -44,10 +44,7 @@ func WithConsent(live *unstructured.Unstructured, app *v1alpha1.Application) *un
 		return nil
 	}
 	annotated := live.DeepCopy()
-	annotations := map[string]string{}
-	maps.Copy(annotations, live.GetAnnotations())
-	annotations[v1alpha1.AnnotationAdopt] = app.Name
-	annotated.SetAnnotations(annotations)
+	annotated.SetAnnotations(labels.Merge(live.GetAnnotations(), labels.Set{v1alpha1.AnnotationAdopt: app.Name}))
 	return annotated
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -74,11 +75,7 @@ func abandonedChildren(ctx context.Context, c *kube.Client, existing sets.Set[ty
 			return nil, err
 		}
 	}
-	all := make([]Loss, 0, len(found))
-	for _, l := range found {
-		all = append(all, l)
-	}
-	slices.SortFunc(all, func(a, b Loss) int {
+	all := slices.SortedFunc(maps.Values(found), func(a, b Loss) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	return all, nil

@@ -2,13 +2,13 @@ package status
 
 import (
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
@@ -127,9 +127,7 @@ func nextForSkippedChild(child *children.Child, do func(string, ...string) *Next
 		return do(fmt.Sprintf("wait until the old %s is gone", child.Reference()), "wait", "--for=delete", child.Reference())
 	}
 	consenting := child.Live.DeepCopy()
-	annotations := map[string]string{v1alpha1.AnnotationAdopt: child.App.Name}
-	maps.Copy(annotations, consenting.GetAnnotations())
-	consenting.SetAnnotations(annotations)
+	consenting.SetAnnotations(labels.Merge(labels.Set{v1alpha1.AnnotationAdopt: child.App.Name}, child.Live.GetAnnotations()))
 	if child.Verdict(consenting).MayTouch() && adoption.LooksRestored(child.Live, child.App) {
 		return do("finish the restore", "application", "adopt", child.App.Name)
 	} else if child.Verdict(consenting).MayTouch() {

@@ -22,6 +22,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/traffic"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Row is one line of the tree, with the rows below it.
@@ -192,17 +193,10 @@ func markForeign(app *v1alpha1.Application, object metav1.Object, status string)
 }
 
 func replicaSetRows(found *snapshot.State) []Row {
-	var (
-		shown  []appsv1.ReplicaSet
-		hidden int
-	)
-	for _, replicaSet := range snapshot.ControlledBy(found.Deployment, found.ReplicaSets) {
-		if ptr.Deref(replicaSet.Spec.Replicas, 1) == 0 && replicaSet.Status.Replicas == 0 {
-			hidden++
-			continue
-		}
-		shown = append(shown, replicaSet)
-	}
+	all := snapshot.ControlledBy(found.Deployment, found.ReplicaSets)
+	shown := slices.DeleteFunc(slices.Clone(all), func(replicaSet appsv1.ReplicaSet) bool {
+		return ptr.Deref(replicaSet.Spec.Replicas, 1) == 0 && replicaSet.Status.Replicas == 0
+	})
 	slices.SortFunc(shown, func(a, b appsv1.ReplicaSet) int {
 		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})
@@ -210,11 +204,8 @@ func replicaSetRows(found *snapshot.State) []Row {
 	for i := range shown {
 		result = append(result, replicaSetRow(found, &shown[i]))
 	}
-	switch {
-	case hidden == 1:
-		result = append(result, Row{Name: "1 ReplicaSet without pods"})
-	case hidden > 1:
-		result = append(result, Row{Name: fmt.Sprintf("%d ReplicaSets without pods", hidden)})
+	if hidden := len(all) - len(shown); hidden > 0 {
+		result = append(result, Row{Name: words.Count(hidden, "ReplicaSet") + " without pods"})
 	}
 	return result
 }
