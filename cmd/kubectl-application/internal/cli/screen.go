@@ -74,6 +74,14 @@ func (s Screen) Command(purpose, command string) {
 	s.Line("  " + command)
 }
 
+// Offer is like Command, after an empty line. It prints nothing if the command is empty.
+func (s Screen) Offer(purpose, command string) {
+	if command != "" {
+		s.Blank()
+		s.Command(purpose, command)
+	}
+}
+
 // Warnf prints a warning, as Messagef does.
 func (s Screen) Warnf(format string, args ...any) { s.Messagef("Warning: "+format, args...) }
 

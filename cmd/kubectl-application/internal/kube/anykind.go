@@ -3,16 +3,12 @@ package kube
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"maps"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
-	"k8s.io/client-go/openapi"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -84,39 +80,6 @@ func (c *Client) Reference(object *unstructured.Unstructured) string {
 		return mapping.Resource.GroupResource().String() + "/" + object.GetName()
 	}
 	return reference
-}
-
-// Types returns the API server's schemas for the group and version of a kind.
-func (c *Client) Types(kind schema.GroupVersionKind) (apimanagedfields.TypeConverter, error) {
-	return c.types.get(kind.GroupVersion(), func() (apimanagedfields.TypeConverter, error) {
-		server, err := c.discovery()
-		if err != nil {
-			return nil, err
-		}
-		types, err := openapi.NewTypeConverter(oneVersion{server.OpenAPIV3(), kind.GroupVersion()}, true)
-		if err != nil {
-			return nil, fmt.Errorf("reading the OpenAPI schema of %s: %w", kind.GroupVersion(), err)
-		}
-		return types, nil
-	})
-}
-
-// oneVersion is an OpenAPI client that exposes a single group version, because loading all schemas takes seconds.
-type oneVersion struct {
-	openapi.Client
-
-	version schema.GroupVersion
-}
-
-// Paths implements openapi.Client.
-func (o oneVersion) Paths() (map[string]openapi.GroupVersion, error) {
-	paths, err := o.Client.Paths()
-	paths = maps.Clone(paths)
-	maps.DeleteFunc(paths, func(path string, _ openapi.GroupVersion) bool {
-		_, version, _ := strings.Cut(path, "/")
-		return version != o.version.String()
-	})
-	return paths, err
 }
 
 // AutoscalerKind is the kind HorizontalPodAutoscaler of autoscaling/v1.

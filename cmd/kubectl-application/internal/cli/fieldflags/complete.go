@@ -9,20 +9,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 )
-
-// objects returns the object in --object, or else all children.
-func (f *Flags) objects() []appobject.ID {
-	if f.Object != "" {
-		return []appobject.ID{f.Object}
-	}
-	return children.Objects
-}
 
 // conflictingFields returns the paths of the conflicting fields of the Application in the first argument.
 func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
@@ -36,7 +26,7 @@ func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []st
 	conflicting, err := conflicts.Of(s)
 	var fields []string
 	for i := range conflicting {
-		if slices.Contains(f.objects(), conflicting[i].Object) {
+		if slices.Contains(suggest.Objects(f.Object), conflicting[i].Object) {
 			fields = append(fields, conflicting[i].Field)
 		}
 	}
@@ -46,7 +36,7 @@ func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []st
 // CompleteManagers offers the managers of the selected objects. It omits the operator, because no field can be taken
 // from it or given to it.
 func (f *Flags) CompleteManagers() cobra.CompletionFunc {
-	all := suggest.Managers(f.factory, f.objects)
+	all := suggest.Managers(f.factory, &f.Object)
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 		names, directive := all(cmd, args, toComplete)
 		return slices.DeleteFunc(names, func(name string) bool { return reassign.IsOperator(managedfields.Applier(name)) }), directive
@@ -54,4 +44,4 @@ func (f *Flags) CompleteManagers() cobra.CompletionFunc {
 }
 
 // CompleteFields offers all fields of the selected objects.
-func (f *Flags) CompleteFields() cobra.CompletionFunc { return suggest.Fields(f.factory, f.objects) }
+func (f *Flags) CompleteFields() cobra.CompletionFunc { return suggest.Fields(f.factory, &f.Object) }

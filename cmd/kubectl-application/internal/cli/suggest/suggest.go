@@ -15,15 +15,23 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 
+// Objects returns the object in --object, or else all children.
+func Objects(chosen appobject.ID) []appobject.ID {
+	if chosen != "" {
+		return []appobject.ID{chosen}
+	}
+	return appobject.Children
+}
+
 // Fields completes the field paths of the objects that the first argument names. For TYPE/NAME, that is one object. For
-// the name of an Application, the function selected chooses among the Application's objects.
-func Fields(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFunc {
-	return fromTrees(f, selected, (*fieldtree.Tree).Paths)
+// the name of an Application, it is the object in chosen, or else all children.
+func Fields(f *cli.Factory, chosen *appobject.ID) cobra.CompletionFunc {
+	return fromTrees(f, chosen, (*fieldtree.Tree).Paths)
 }
 
 // Managers completes the names of field managers. It chooses the objects as Fields does.
-func Managers(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFunc {
-	return fromTrees(f, selected, func(tree *fieldtree.Tree) []string {
+func Managers(f *cli.Factory, chosen *appobject.ID) cobra.CompletionFunc {
+	return fromTrees(f, chosen, func(tree *fieldtree.Tree) []string {
 		names := make([]string, 0, len(tree.Entries))
 		for _, entry := range tree.Entries {
 			names = append(names, entry.Name)
@@ -32,12 +40,12 @@ func Managers(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFu
 	})
 }
 
-func fromTrees(f *cli.Factory, selected func() []appobject.ID, candidates func(*fieldtree.Tree) []string) cobra.CompletionFunc {
+func fromTrees(f *cli.Factory, chosen *appobject.ID, candidates func(*fieldtree.Tree) []string) cobra.CompletionFunc {
 	return f.CompleteFrom(func(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
 		if len(args) == 0 {
 			return nil, nil
 		}
-		objects, err := read(ctx, c, args[0], selected())
+		objects, err := read(ctx, c, args[0], Objects(*chosen))
 		if err != nil {
 			return nil, err
 		}

@@ -94,9 +94,7 @@ func stepsToKeepCount(next *reassign.NextApply) string {
 
 // offerHandOver prints the command that gives the replica count of an owner to the placeholder manager.
 func (p Printer) offerHandOver(purpose, reference string, t *reassign.Transfer, owner string) {
-	screen := p.Factory.Screen()
-	screen.Blank()
-	screen.Command(purpose, p.Factory.Target(t.Live.GetNamespace()).Kubectl("application", "transfer", reference,
+	p.Factory.Screen().Offer(purpose, p.Factory.Target(t.Live.GetNamespace()).Kubectl("application", "transfer", reference,
 		"--from="+owner, "--to="+toolapply.Handover, "--field="+toolapply.ReplicasPath.String()))
 }
 
