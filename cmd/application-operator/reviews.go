@@ -30,11 +30,7 @@ func newBoundedReviews(server webhook.Server) *boundedReviews {
 
 // Register implements webhook.Server.
 func (b *boundedReviews) Register(path string, hook http.Handler) {
-	b.Server.Register(path, b.bounded(hook))
-}
-
-func (b *boundedReviews) bounded(hook http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	b.Server.Register(path, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(r.Context(), reviewTimeout)
 		defer cancel()
 		select {
@@ -51,5 +47,5 @@ func (b *boundedReviews) bounded(hook http.Handler) http.Handler {
 			return
 		}
 		hook.ServeHTTP(w, r)
-	})
+	}))
 }

@@ -47,11 +47,7 @@ func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *kube.Clie
 func (f *Factory) complete(
 	cmd *cobra.Command, toComplete string, candidates func(context.Context, *kube.Client) ([]string, error),
 ) ([]string, cobra.ShellCompDirective) {
-	parent := cmd.Context()
-	if parent == nil {
-		parent = context.Background()
-	}
-	ctx, cancel := context.WithTimeout(parent, completionTimeout)
+	ctx, cancel := context.WithTimeout(cmd.Context(), completionTimeout)
 	defer cancel()
 	c, err := f.Client()
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/discovery"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -61,9 +60,9 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 	if err != nil {
 		return nil, nil, err
 	}
-	object, err := c.read(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind), name)
+	object, err := c.Read(ctx, Reference{Kind: v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind), Name: name})
 	if err != nil {
-		if apierrors.IsNotFound(err) && !isAbsentKind(err) {
+		if apierrors.IsNotFound(err) && !IsAbsentKind(err) {
 			// A user who may not list Applications gets no suggestion.
 			known, _ := c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
 			err = fmt.Errorf("%w%s", err, words.DidYouMean(name, known))
@@ -101,15 +100,6 @@ func UnreadError(app *v1alpha1.Application, unread decode.Unread) error {
 // not belong to the Application.
 func Controls(application, object *unstructured.Unstructured) bool {
 	return metav1.IsControlledBy(object, application)
-}
-
-func (c *Client) read(ctx context.Context, gvk schema.GroupVersionKind, name string) (*unstructured.Unstructured, error) {
-	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(gvk)
-	if err := c.Get(ctx, client.ObjectKey{Name: name, Namespace: c.Namespace}, object); err != nil {
-		return nil, err
-	}
-	return object, nil
 }
 
 // NewClient returns a client without a cache. The flags choose the cluster and the user in the commands that its errors suggest.

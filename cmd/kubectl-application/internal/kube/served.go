@@ -35,7 +35,3 @@ func (c *Client) ServedKinds(ctx context.Context, version schema.GroupVersion) (
 	}
 	return kinds, nil
 }
-
-// IsAbsentKind reports whether a request failed because the client knows no resource for its kind, or the API server
-// has none.
-func IsAbsentKind(err error) bool { return isAbsentKind(err) }

@@ -14,12 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // maxNote is the API server's limit on the note of an Event, in bytes.
@@ -32,7 +30,7 @@ type event struct {
 	action, reason string
 	// note is the Event's message without its subject, the user's name. It must not contain field values.
 	note   string
-	fields []fieldpath.Path
+	fields []string
 	// isOptional is set for commands whose documented permissions do not include creating Events. It suppresses the
 	// warning if the Event is forbidden.
 	isOptional bool
@@ -41,11 +39,7 @@ type event struct {
 // record creates the Event about a patched object. The change has been made, so a failure is only a warning.
 func (w *Writer) record(ctx context.Context, e *event, patched *unstructured.Unstructured) {
 	now, related := metav1.NowMicro(), referenceTo(patched)
-	paths := make([]string, 0, len(e.fields))
-	for _, field := range e.fields {
-		paths = append(paths, words.Path(field))
-	}
-	related.FieldPath = strings.Join(paths, ";")
+	related.FieldPath = strings.Join(e.fields, ";")
 	name := fmt.Sprintf("%s.%x", e.regarding.GetName(), now.UnixNano())
 	if len(validation.IsDNS1123Subdomain(name)) > 0 { // some kinds allow more characters than Events do
 		name = fmt.Sprintf("%s.%x", kube.PluginManager, now.UnixNano())
