@@ -23,6 +23,9 @@ import (
 // KubectlManager is the field manager of "kubectl apply --server-side".
 const KubectlManager = "kubectl"
 
+// PluginManager is the field manager of the plugin's own patches.
+const PluginManager = "kubectl-application"
+
 // Client accesses the cluster with the user's credentials. It reads objects as unstructured data, because a Go type
 // would drop empty values and unknown fields, which can have owners too.
 type Client struct {

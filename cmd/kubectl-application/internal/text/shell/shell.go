@@ -1,9 +1,12 @@
+// Package shell writes command lines that people can paste into a POSIX shell.
 package shell
 
 import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
 // flagName matches the name of a flag.
@@ -35,4 +38,17 @@ func (t Target) Kubectl(args ...string) string {
 		words = append(words, lead+Word(arg))
 	}
 	return strings.Join(words, " ")
+}
+
+// plain matches words that need no quotes in any shell, at any position.
+var plain = regexp.MustCompile(`^[A-Za-z0-9_./:,@+-][A-Za-z0-9_./:=,@%+-]*$`)
+
+// Word quotes s as one word for a POSIX shell. Unprintable characters are first replaced by visible escapes, which the
+// shell reads as literal text, so a pasted command contains nothing that the user could not see.
+func Word(s string) string {
+	s = printable.Text(s)
+	if plain.MatchString(s) {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
