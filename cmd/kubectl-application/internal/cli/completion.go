@@ -23,14 +23,15 @@ func (f *Factory) CompleteNames(cmd *cobra.Command, args []string, toComplete st
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
+	complete := f.CompleteFrom(func(ctx context.Context, c *kube.Client, _ []string) ([]string, error) {
 		return c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
 	})
+	return complete(cmd, args, toComplete)
 }
 
 // CompleteNamespaces offers the names of namespaces.
-func (f *Factory) CompleteNamespaces(cmd *cobra.Command, _ []string, toComplete string) ([]string, cobra.ShellCompDirective) {
-	return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
+func (f *Factory) CompleteNamespaces() cobra.CompletionFunc {
+	return f.CompleteFrom(func(ctx context.Context, c *kube.Client, _ []string) ([]string, error) {
 		return c.In("").Names(ctx, schema.GroupVersionKind{Version: "v1", Kind: "Namespace"})
 	})
 }
@@ -38,31 +39,23 @@ func (f *Factory) CompleteNamespaces(cmd *cobra.Command, _ []string, toComplete 
 // CompleteFrom returns a completion function that offers the values that candidates reads from the cluster.
 func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *kube.Client, args []string) ([]string, error)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
-		return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
-			return candidates(ctx, c, args)
-		})
+		ctx, cancel := context.WithTimeout(cmd.Context(), completionTimeout)
+		defer cancel()
+		c, err := f.Client()
+		if err != nil {
+			cobra.CompErrorln(encode.EscapeLines(err.Error()))
+			return nil, cobra.ShellCompDirectiveError
+		}
+		found, err := candidates(ctx, c, args)
+		if err != nil {
+			cobra.CompErrorln(encode.EscapeLines(err.Error()))
+			return nil, cobra.ShellCompDirectiveError
+		}
+		// Values with unprintable characters are not offered: on the command line they would look like a different word.
+		found = slices.DeleteFunc(found, func(s string) bool { return !strings.HasPrefix(s, toComplete) || !encode.IsPrintable(s) })
+		slices.Sort(found)
+		return slices.Compact(found), cobra.ShellCompDirectiveNoFileComp
 	}
-}
-
-func (f *Factory) complete(
-	cmd *cobra.Command, toComplete string, candidates func(context.Context, *kube.Client) ([]string, error),
-) ([]string, cobra.ShellCompDirective) {
-	ctx, cancel := context.WithTimeout(cmd.Context(), completionTimeout)
-	defer cancel()
-	c, err := f.Client()
-	if err != nil {
-		cobra.CompErrorln(encode.EscapeLines(err.Error()))
-		return nil, cobra.ShellCompDirectiveError
-	}
-	found, err := candidates(ctx, c)
-	if err != nil {
-		cobra.CompErrorln(encode.EscapeLines(err.Error()))
-		return nil, cobra.ShellCompDirectiveError
-	}
-	// Values with unprintable characters are not offered: on the command line they would look like a different word.
-	found = slices.DeleteFunc(found, func(s string) bool { return !strings.HasPrefix(s, toComplete) || !encode.IsPrintable(s) })
-	slices.Sort(found)
-	return slices.Compact(found), cobra.ShellCompDirectiveNoFileComp
 }
 
 // CompleteChoices completes a flag with fixed values.

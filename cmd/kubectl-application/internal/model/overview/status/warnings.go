@@ -101,18 +101,16 @@ func overlappingBudgets(target shell.Target, s *snapshot.State) []Warning {
 	return nil
 }
 
-var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
-
 // competingAutoscaler warns if both an autoscaler and the spec set the replicas of the Deployment.
 func competingAutoscaler(target shell.Target, s *snapshot.State) *Warning {
 	deployment, err := s.Child(appobject.Deployment)
-	if err != nil || !deployment.IsManaged() || !deployment.IsDesired(replicasPath) {
+	if err != nil || !deployment.IsManaged() || !deployment.IsDesired(desired.ReplicasPath) {
 		return nil
 	}
 	who := "An autoscaler"
 	if s.Autoscaler != "" {
 		who = "HorizontalPodAutoscaler " + s.Autoscaler
-	} else if !slices.ContainsFunc(managedfields.Recorded(deployment.Live).Owners(replicasPath), managedfields.Entry.IsAutoscaler) {
+	} else if !slices.ContainsFunc(managedfields.Recorded(deployment.Live).Owners(desired.ReplicasPath), managedfields.Entry.IsAutoscaler) {
 		return nil
 	}
 	// The operator hands the count over, so removing it loses nothing.
@@ -121,7 +119,7 @@ func competingAutoscaler(target shell.Target, s *snapshot.State) *Warning {
 		Message: fmt.Sprintf("%s and the spec both set the replicas of %s, so they conflict whenever their counts differ.", who, deployment.Reference()),
 		Remedy: Next{
 			Why:     "remove replicas from the spec, and from its file",
-			Command: target.Kubectl("application", "keep", s.App.Name, "--unset", "--object="+string(deployment.Object), "--field="+replicasPath.String()),
+			Command: target.Kubectl("application", "keep", s.App.Name, "--unset", "--object="+string(deployment.Object), "--field="+desired.ReplicasPath.String()),
 		},
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/together"
@@ -71,12 +70,6 @@ func (o *Outcome) Differs() bool { return o.Effect != Unchanged || len(o.Conflic
 
 // maxAttempts limits how often a child is read if it keeps changing between the read and the dry run.
 const maxAttempts = 5
-
-// The field managers under which the operator applies to children.
-var (
-	operator = managedfields.Applier(v1alpha1.FieldManager)
-	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
-)
 
 // Child predicts the operator's write to one child from an unforced dry run, without regard to the other children. The
 // result is nil if the child is neither applied nor deleted, and the spec does not ask for it.

@@ -23,9 +23,9 @@ const isAllocated = "is allocated by the API server"
 func releasedFields(outcome *Outcome, plan *ssa.Plan) ([]ReleasedField, error) {
 	var all []ReleasedField
 	var failure error
-	managed, applied, handedOver := record.Of(plan.Live), record.Of(outcome.Child.Live).Fields(operator), fieldpath.NewSet()
+	managed, applied, handedOver := record.Of(plan.Live), record.Of(outcome.Child.Live).Fields(record.Operator), fieldpath.NewSet()
 	for _, step := range plan.Steps {
-		if step.Manager() == handover {
+		if step.Manager() == record.Handover {
 			handedOver = handedOver.Union(step.Fields())
 		}
 	}
@@ -65,15 +65,15 @@ func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfield
 	}
 	if handedOver.Has(path) {
 		if outcome.Child.LiveAt(path) == int64(0) && after != int64(0) {
-			return fmt.Sprintf("starts at the autoscaler's minimum, which %q owns until another manager writes it", handover.Name), nil
+			return fmt.Sprintf("starts at the autoscaler's minimum, which %q owns until another manager writes it", record.Handover.Name), nil
 		}
-		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", handover.Name), nil
+		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", record.Handover.Name), nil
 	}
 	if !exists {
 		return "is removed", nil
 	}
 	for _, owner := range managed.Owners(path) {
-		if owner.Manager != operator {
+		if owner.Manager != record.Operator {
 			return fmt.Sprintf("keeps its value, which %q owns too", owner.Name), nil
 		}
 	}
