@@ -28,7 +28,6 @@ type sanitizingCore struct {
 	with []zapcore.Field
 }
 
-// sanitizeLogs returns the option that wraps a logger's core in a sanitizingCore.
 func sanitizeLogs() zap.Option {
 	return zap.WrapCore(func(core zapcore.Core) zapcore.Core { return sanitizingCore{Core: core} })
 }

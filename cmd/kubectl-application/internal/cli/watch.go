@@ -11,7 +11,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// clearScreen is the escape sequence that clears a terminal.
 const clearScreen = "\x1b[H\x1b[2J"
 
 // Watch calls show, and calls it again whenever objects of the given kinds change in the client's namespace, until the

@@ -29,7 +29,6 @@ func (o *options) readFiles() ([]*owners.Subject, error) {
 	return subjects, nil
 }
 
-// subjects reads the objects to show.
 func (o *options) subjects(ctx context.Context, args []string) ([]*owners.Subject, error) {
 	if len(o.input.Names()) > 0 {
 		return o.readFiles()

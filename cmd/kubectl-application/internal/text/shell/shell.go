@@ -9,7 +9,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// flagName matches the name of a flag.
 var flagName = regexp.MustCompile(`^--[a-z-]+$`)
 
 // Target is the cluster and the namespace that printed commands address.

@@ -51,7 +51,6 @@ func (p Printer) value(path fieldpath.Path, value any) string {
 	return text
 }
 
-// inNamespace names a child with its namespace.
 func inNamespace(child *children.Child) string {
 	return child.Reference() + " in namespace " + child.App.Namespace
 }
