@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 )
 
 // validateSpec reports the problems outside the partial objects that the CRD's validation lets through: an invalid or

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 )
 
 // TestSpecExactlyAtTheEntryLimitIsAccepted checks that exactly partial.MaxEntries arguments and resources are accepted,

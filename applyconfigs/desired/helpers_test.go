@@ -11,8 +11,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
 // readApplication reads an Application from testdata. An unknown field fails the test.
@@ -71,7 +71,7 @@ func serviceOf(t *testing.T, app *v1alpha1.Application) map[string]any {
 // sent returns an apply configuration in the normalised form that the operator sends.
 func sent(t *testing.T, config any) map[string]any {
 	t.Helper()
-	intent, err := ownership.NewIntent(childTypes, record.Operator, config)
+	intent, err := ownership.NewIntent(childTypes, fieldmanager.Operator, config)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 )
 
 // An unset variable in a pipeline leaves an image such as "shop:". The API server accepts it in a Deployment, whose pods then

@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 )
 
 // ignoredServiceFields reports the fields that do not suit the type or the session affinity of a Service. The API

@@ -5,23 +5,23 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
 // Shared returns the conflicts that the next change of the spec can cause: the fields of a child that the operator owns
 // together with another manager. It omits the fields that cannot change, and the defaults that give way to other
 // managers. It reads only the managedFields of the child.
 func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
-	if !record.HasOtherWriters(live) {
+	if !fieldmanager.HasOtherWriters(live) {
 		return nil
 	}
 	managed := managedfields.Recorded(live)
-	own := managed.Fields(record.Operator).Leaves()
+	own := managed.Fields(fieldmanager.Operator).Leaves()
 	var shared []ownership.Conflict
 	for _, entry := range managed {
-		if entry.Manager == record.Operator || entry.Manager == record.Handover {
+		if entry.Manager == fieldmanager.Operator || entry.Manager == fieldmanager.Handover {
 			continue
 		}
 		if entry.IsStandardKubectl() && s.app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 )
 
 // shortFieldValues holds the values of the short fields that are set, as JSON by name.

@@ -131,3 +131,13 @@ func compareEntries(a, b Entry) int {
 		cmp.Compare(a.APIVersion, b.APIVersion),
 	)
 }
+
+// Decodable returns the decoded managedFields of an object, or nil if live is nil. Unlike [Recorded], it skips
+// only the entries that cannot be decoded.
+func Decodable(live metav1.Object) Entries {
+	if live == nil {
+		return nil
+	}
+	parsed, _ := Parse(live.GetManagedFields())
+	return parsed
+}

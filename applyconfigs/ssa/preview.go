@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/internal/planner"
-	"mycompany.io/application-operator/applyconfigs/internal/takeover"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
+	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
 )
 
 // preview is the dry run of a plan for an object whose migration is not stored. An apply would still conflict with the former managers, so

@@ -7,9 +7,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
 )
 
 // needsPatch reports whether Client.Apply cannot send a request.
@@ -22,10 +22,10 @@ func (a *Applier) needsPatch(plan *Plan, intent *ownership.Intent, dryRun bool) 
 }
 
 // sendAsPatch sends the same request as Client.Apply, as a raw patch.
-// client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
+// client.ApplyConfigurationFromUnstructured would bypass the escaping of package applybody.
 //
 //nolint:forbidigo // the patch is an apply
-func (a *Applier) sendAsPatch(ctx context.Context, config *wire.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
+func (a *Applier) sendAsPatch(ctx context.Context, config *applybody.Configuration, owner client.FieldOwner, o *client.ApplyOptions) error {
 	response := config.Object()
 	body, err := config.MarshalJSON()
 	if err != nil {

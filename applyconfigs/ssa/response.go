@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/internal/planner"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
 )
 
 // newResponse returns an empty object of the type that the caller passed as the live object, or else of the type that the client's scheme knows.
@@ -26,7 +26,7 @@ func (a *Applier) newResponse(plan *Plan) client.Object {
 
 // decodeResponse returns the result of a request. Client.Apply has already filled the response, but sendAsPatch and the fake
 // client leave its content in the configuration.
-func decodeResponse(config *wire.Configuration, response client.Object, requestErr error) (client.Object, error) {
+func decodeResponse(config *applybody.Configuration, response client.Object, requestErr error) (client.Object, error) {
 	if requestErr != nil {
 		return response, requestErr
 	}

@@ -7,14 +7,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
 )
 
 // send applies one intent to one version of an object, or creates the object if live is nil. Every apply goes through
 // it: under the intent's field manager, and never with force.
 func (a *Applier) send(ctx context.Context, plan *Plan, intent *ownership.Intent, live client.Object, dryRun bool) (client.Object, error) {
 	response := a.newResponse(plan)
-	config := wire.NewConfiguration(withPreconditions(intent, live), response)
+	config := applybody.New(withPreconditions(intent, live), response)
 	owner := client.FieldOwner(intent.Manager().Name)
 	options := applyOptions(dryRun)
 

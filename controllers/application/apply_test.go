@@ -255,12 +255,12 @@ func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 			if c.change != nil {
 				c.change(s)
 			}
-			r.Pacer.Min = 10 * time.Second
+			r.Backoff.Min = 10 * time.Second
 			s.fails[c.denied] = c.response
 			for range 2 { // the second reconcile is in the back-off
 				mustReconcile(t, r)
 				storeStatus(t, r, s)
-				s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min / 2))
+				s.clock.SetTime(s.clock.Now().Add(r.Backoff.Min / 2))
 			}
 
 			expectRequests(t, s, c.denied, "apply status")

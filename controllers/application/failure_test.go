@@ -126,7 +126,7 @@ func TestFailedStatusWriteIsRetriedSoonOnceTheWatchHasCaughtUp(t *testing.T) {
 	if _, err := reconcileOnce(t, r); err == nil {
 		t.Fatal("the failure of the status is not returned")
 	}
-	if got := r.RateLimiter().When(ctrl.Request{NamespacedName: fixture.WebKey}); got > r.Pacer.Min {
-		t.Errorf("retry in %s, want at most %s", got, r.Pacer.Min)
+	if got := r.RateLimiter().When(ctrl.Request{NamespacedName: fixture.WebKey}); got > r.Backoff.Min {
+		t.Errorf("retry in %s, want at most %s", got, r.Backoff.Min)
 	}
 }

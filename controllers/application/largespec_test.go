@@ -16,11 +16,11 @@ import (
 
 var largeArgs = []string{strings.Repeat("x", 64<<10)}
 
-// holdLargeTurn simulates the running reconcile of another Application with a large spec.
-func holdLargeTurn(r *Reconciler) (end func()) {
+// lockLargeObjects simulates the running reconcile of another Application with a large spec.
+func lockLargeObjects(r *Reconciler) (end func()) {
 	other := client.ObjectKey{Name: "other"}
-	_ = r.Turns.TakeLarge(other) // no other turn is running
-	return func() { r.Turns.End(other) }
+	_ = r.LargeObjects.TryLock(other) // no other reconcile holds the lock
+	return func() { r.LargeObjects.Unlock(other) }
 }
 
 func TestLargeSpecWaitsWhileAnotherLargeSpecIsReconciled(t *testing.T) {
@@ -28,7 +28,7 @@ func TestLargeSpecWaitsWhileAnotherLargeSpecIsReconciled(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Args = largeArgs
 	s.store(app)
-	end := holdLargeTurn(r)
+	end := lockLargeObjects(r)
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
 		t.Errorf("retry in %s, %v", next, err)
 	}
@@ -48,7 +48,7 @@ func TestDeletionWithLargeSpecDoesNotWaitForOtherApplications(t *testing.T) {
 	app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
 	s.store(app, fixture.Deployment())
 	r.Intents.Types = nil // building the desired state would panic
-	defer holdLargeTurn(r)()
+	defer lockLargeObjects(r)()
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +64,7 @@ func TestFailedReadOfAnOversizedApplicationDoesNotReuseAnEarlierTimer(t *testing
 			user.spec().Image = "web:2"
 			user.s.fails["apply Deployment"] = fixture.OverQuota()
 			for range 8 {
-				user.wait(user.r.Pacer.Max)
+				user.wait(user.r.Backoff.Max)
 				user.reconcile()
 			}
 
@@ -74,8 +74,8 @@ func TestFailedReadOfAnOversizedApplicationDoesNotReuseAnEarlierTimer(t *testing
 			user.s.fails["stored Application"] = fixture.DeniedByRBAC()
 			_, err := reconcileOnce(t, user.r)
 			delay := user.r.RateLimiter().When(ctrl.Request{NamespacedName: fixture.WebKey})
-			if err == nil || delay != user.r.Pacer.Min {
-				t.Errorf("retry in %s after the error %v, want %s", delay, err, user.r.Pacer.Min)
+			if err == nil || delay != user.r.Backoff.Min {
+				t.Errorf("retry in %s after the error %v, want %s", delay, err, user.r.Backoff.Min)
 			}
 		})
 	}

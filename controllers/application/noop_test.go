@@ -13,8 +13,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/test/support/fixture"
 )
@@ -175,5 +175,5 @@ func statusIntent(r *Reconciler, app *v1alpha1.Application, status *v1alpha1.App
 	if err != nil {
 		return nil, err
 	}
-	return ownership.NewIntent(r.Types, record.Status, config)
+	return ownership.NewIntent(r.Types, fieldmanager.Status, config)
 }

@@ -89,7 +89,7 @@ func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	}
 
 	current.Spec.Expose, s.cached["Application"] = "", current
-	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min))
+	s.clock.SetTime(s.clock.Now().Add(r.Backoff.Min))
 	if err := reconcileWeb(t, r); err != nil || !s.received("delete Service") {
 		t.Errorf("once the cache has caught up: requests %v, %v", s.requests, err)
 	}

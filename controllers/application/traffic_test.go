@@ -201,7 +201,7 @@ var maintenancePod = corev1.PodTemplateSpec{
 	}},
 }
 
-// answering returns the programs that get the requests to a Service. It shares no code with package reach, whose assumptions it checks.
+// answering returns the programs that get the requests to a Service. It shares no code with package endpoints, whose assumptions it checks.
 func answering(service *corev1.Service, available []corev1.PodTemplateSpec) sets.Set[string] {
 	programs := sets.New[string]()
 	for _, pod := range append(slices.Clone(available), maintenancePod) {

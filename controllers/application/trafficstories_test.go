@@ -195,7 +195,7 @@ func (s trafficStory) play(c *trafficCluster) {
 	}
 
 	// Let each retry happen, and each rollout that had to wait.
-	c.wait(c.r.Pacer.Max)
+	c.wait(c.r.Backoff.Max)
 	c.runOperator()
 	c.finishRollout()
 }

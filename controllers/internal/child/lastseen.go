@@ -4,14 +4,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/childplan"
 )
 
 // lastSeen describes a child as it was before somebody deleted it, so that its return does not count as a first publication. The
 // status loses that while a Service waits for the removal of its load balancer.
 type lastSeen struct {
 	exists   bool
-	exposure together.Exposure
+	exposure childplan.Exposure
 }
 
 func (l *lastSeen) observe(isWanted bool, live ownership.Object) {
@@ -21,6 +21,6 @@ func (l *lastSeen) observe(isWanted bool, live ownership.Object) {
 	}
 	l.exists = l.exists || live != nil
 	if service, isService := live.(*corev1.Service); isService {
-		l.exposure = together.ExposureOf(service)
+		l.exposure = childplan.ExposureOf(service)
 	}
 }

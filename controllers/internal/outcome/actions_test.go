@@ -40,8 +40,8 @@ func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 	delete(words, `"status"`)                   // also a subresource and a field
 	delete(words, `"ProgressDeadlineExceeded"`) // also the Deployment's own reason, which the operator reads
 	delete(words, `"other"`)
-	for path, file := range fixture.Sources(t, "../..", "../../application", "../../webhook",
-		"../child", "../metrics", "../pace", "../report", "../status", "../status/*", "../status/message/*") {
+	for path, file := range fixture.Sources(t, "../..", "../../application", "../caches", "../webhook",
+		"../child", "../metrics", "../ratelimit", "../statuswriter", "../status", "../status/*", "../status/message/*") {
 		ast.Inspect(file, func(node ast.Node) bool {
 			literal, ok := node.(*ast.BasicLit)
 			if ok && literal.Kind == token.STRING && words[literal.Value] {

@@ -20,9 +20,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/ratelimit"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -118,19 +118,19 @@ func TestFailedResultRecordsFailureAndKeepsConflicts(t *testing.T) {
 	if got := (&Result{Outcome: Created}).Fail(nil); got.Outcome != Created || got.Err != nil {
 		t.Errorf("without an error: %+v", got)
 	}
-	if got := new(Result).Fail(fmt.Errorf("applying: %w", &pace.ThrottledError{})); got.Outcome != Throttled {
+	if got := new(Result).Fail(fmt.Errorf("applying: %w", &ratelimit.ThrottledError{})); got.Outcome != Throttled {
 		t.Errorf("throttled: %+v", got)
 	}
 }
 
 func TestRetryIsScheduledByKindOfFailure(t *testing.T) {
-	pacer, retry, now := &pace.Pacer{Min: time.Second, Max: time.Minute}, &pace.Retry{}, fixture.Start
+	backoff, retry, now := &ratelimit.Backoff{Min: time.Second, Max: time.Minute}, &ratelimit.Retry{}, fixture.Start
 	attempt := func(err error) *Result {
 		result := new(Result).Fail(err)
 		if retry.At().After(now) {
 			now = retry.At()
 		}
-		result.Schedule(pacer, retry, [sha256.Size]byte{}, now)
+		result.Schedule(backoff, retry, [sha256.Size]byte{}, now)
 		return result
 	}
 	for n, want := range []Action{Deferred, Deferred, Rejected} {
@@ -144,7 +144,7 @@ func TestRetryIsScheduledByKindOfFailure(t *testing.T) {
 	if attempt(fmt.Errorf("%w: duplicate", ownership.ErrInvalid)); !retry.At().IsZero() {
 		t.Errorf("an invalid spec is retried at %s", retry.At())
 	}
-	if attempt(fixture.NamespaceTerminating()); retry.At().Sub(now) < pacer.Max/2 {
+	if attempt(fixture.NamespaceTerminating()); retry.At().Sub(now) < backoff.Max/2 {
 		t.Errorf("a terminating namespace is retried after %s", retry.At().Sub(now))
 	}
 	if attempt(nil); !retry.At().IsZero() {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/ratelimit"
 )
 
 const (
@@ -20,23 +20,23 @@ const (
 
 // Schedule updates the retry of the object from its result. State identifies the content of the object. A transient error that keeps
 // recurring becomes Rejected, so that it is reported.
-func (r *Result) Schedule(pacer *pace.Pacer, retry *pace.Retry, state [sha256.Size]byte, now time.Time) {
-	var throttled *pace.ThrottledError
+func (r *Result) Schedule(backoff *ratelimit.Backoff, retry *ratelimit.Retry, state [sha256.Size]byte, now time.Time) {
+	var throttled *ratelimit.ThrottledError
 	switch {
 	case r.Err == nil, IsLocal(r.Err): // only an event changes the outcome
-		*retry = pace.Retry{}
+		*retry = ratelimit.Retry{}
 	case errors.As(r.Err, &throttled):
 		retry.Postpone(now.Add(throttled.Wait))
 		if retry.Persistent() { // failed requests have exhausted the budget, and the status reports them instead
 			r.Outcome = Deferred
 		}
 	default:
-		r.backOff(pacer, retry, state, now)
+		r.backOff(backoff, retry, state, now)
 	}
 }
 
 // backOff schedules the retry of a failed request.
-func (r *Result) backOff(pacer *pace.Pacer, retry *pace.Retry, state [sha256.Size]byte, now time.Time) {
+func (r *Result) backOff(backoff *ratelimit.Backoff, retry *ratelimit.Retry, state [sha256.Size]byte, now time.Time) {
 	// A webhook may word each denial differently. Keep the first error: a new message would cause a status write,
 	// whose event would trigger another reconcile.
 	if HasSameCause(retry.Err(), r.Err) {
@@ -46,11 +46,11 @@ func (r *Result) backOff(pacer *pace.Pacer, retry *pace.Retry, state [sha256.Siz
 	isChild := r.Kind != v1alpha1.Kind
 	switch {
 	case r.Outcome == Terminating:
-		pacer = &pace.Pacer{Min: pacer.Max, Max: pacer.Max}
+		backoff = &ratelimit.Backoff{Min: backoff.Max, Max: backoff.Max}
 	case isChild && r.IsForbidden():
-		pacer = &pace.Pacer{Min: min(pacer.Min, maxForbiddenBackoff), Max: min(pacer.Max, maxForbiddenBackoff)}
+		backoff = &ratelimit.Backoff{Min: min(backoff.Min, maxForbiddenBackoff), Max: min(backoff.Max, maxForbiddenBackoff)}
 	}
-	pacer.Fail(retry, state, r.Err, now)
+	backoff.Fail(retry, state, r.Err, now)
 	age := retry.Recur(string(Classify(r.Err)), now)
 	r.IsLastingDenial = r.IsForbidden() && age >= lastingDenial
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/ratelimit"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -19,11 +19,11 @@ func TestOnlyTheDurationOfTheDenialsMakesThemLasting(t *testing.T) {
 		"a short back-off":     {minBackoff: 10 * time.Millisecond},
 		"after an outage":      {minBackoff: 500 * time.Millisecond, outage: 20 * time.Second},
 	} {
-		pacer := &pace.Pacer{Min: c.minBackoff, Max: 5 * time.Minute}
-		retry := &pace.Retry{}
+		backoff := &ratelimit.Backoff{Min: c.minBackoff, Max: 5 * time.Minute}
+		retry := &ratelimit.Retry{}
 		attempt := func(err error, now time.Time) *Result {
 			result := (&Result{Kind: "Deployment"}).Fail(err)
-			result.Schedule(pacer, retry, [sha256.Size]byte{}, now)
+			result.Schedule(backoff, retry, [sha256.Size]byte{}, now)
 			return result
 		}
 		firstDenial := fixture.Start

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/controllers/internal/oversized"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 

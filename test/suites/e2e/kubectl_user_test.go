@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/controllers/podhealth"
 	"mycompany.io/application-operator/test/support/manual"
 )
 

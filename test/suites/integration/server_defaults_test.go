@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 )
 
 var (
@@ -124,7 +124,7 @@ var _ = Describe("The table of defaults has each value that the API server fills
 func misjudgedFields(sent, stored *unstructured.Unstructured, path fieldpath.Path) (wrong []string) {
 	value := ownership.ValueAt(stored.Object, path)
 	wasSent := ownership.ValueAt(sent.Object, path) != nil
-	if record.HasDefault(stored, path) {
+	if serverdefault.HasDefault(stored, path) {
 		if wasSent {
 			return []string{fmt.Sprintf("%s: %v is no default", path, value)}
 		}

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/decode"
+	"mycompany.io/application-operator/controllers/decode"
 	"mycompany.io/application-operator/test/support/cluster"
 )
 

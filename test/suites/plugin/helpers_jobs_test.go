@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/controllers/podhealth"
 	"mycompany.io/application-operator/test/support/podlives"
 )
 

@@ -1,5 +1,5 @@
 // Package portedits generates seeded sequences of edits that can disconnect a Service from its pods. The property test of
-// package reach runs many of them against a model, and the e2e suite runs a sample against real EndpointSlices.
+// package endpoints runs many of them against a model, and the e2e suite runs a sample against real EndpointSlices.
 package portedits
 
 import (

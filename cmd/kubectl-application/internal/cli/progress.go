@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 

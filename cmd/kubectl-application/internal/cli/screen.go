@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
 // Screen prints prose, commands and the blocks of fields to one stream. Only prose is wrapped, and nothing is cut.

@@ -15,9 +15,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // KubectlManager is the field manager of "kubectl apply --server-side".

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
 )
@@ -29,7 +29,7 @@ func (c *Reassigner) moveKeptClaims(ctx context.Context, plan *reassign.Plan, ch
 	if w.options.IsDryRun() {
 		return w.send(ctx, patchOf(change), replan)
 	}
-	if to, _ := change.MovesTo(); to == record.Operator {
+	if to, _ := change.MovesTo(); to == fieldmanager.Operator {
 		if err := awaitOperator(ctx, w.client, change.Child.App.Name); err != nil {
 			return err
 		}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
@@ -87,7 +87,7 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 	applied.SetName(live.GetName())
 	applied.SetUID(live.GetUID()) // so that the apply cannot create the object
 	applied.SetAnnotations(annotations)
-	if err := w.sender.Apply(ctx, wire.NewConfiguration(applied, applied), client.FieldOwner(deploytools.AdoptionManager)); err != nil {
+	if err := w.sender.Apply(ctx, applybody.New(applied, applied), client.FieldOwner(deploytools.AdoptionManager)); err != nil {
 		return err
 	}
 	return checkAnnotations(applied, annotations)

@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/release/rollback"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // Rollback drops the one-time claims that would block a rollback, and restores the spec. It reports whether these claims are gone.

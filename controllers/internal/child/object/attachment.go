@@ -9,7 +9,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
 // Attachment is the relation of an object to an Application that is being deleted.
@@ -41,7 +40,7 @@ func (c *Client) ReadAttachment(ctx context.Context) (Attachment, error) {
 	switch owner := metav1.GetControllerOf(live); {
 	case owner != nil && owner.UID != c.config.App.UID:
 		return Unattached, nil
-	case owner == nil && !record.ClaimedFor(live, c.config.App): // kubectl delete --cascade=orphan removes the reference, but not the entries
+	case owner == nil && !claimedFor(live, c.config.App): // kubectl delete --cascade=orphan removes the reference, but not the entries
 		return Unattached, nil
 	case !live.GetDeletionTimestamp().IsZero():
 		return Lost, nil

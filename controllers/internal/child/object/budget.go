@@ -6,7 +6,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/ratelimit"
 )
 
 // charge decides whether a write may be sent now, and charges it to the write budget. The same charge covers the
@@ -32,7 +32,7 @@ func (c *Client) charge(r rule, toDryRun []*Client) error {
 	return c.spend(r.priority)
 }
 
-func (c *Client) spend(priority pace.Priority) error {
+func (c *Client) spend(priority ratelimit.Priority) error {
 	return c.config.Budget.Spend(priority, c.config.Clock.Now())
 }
 

@@ -1,7 +1,7 @@
 // Package object sends every request for one child of an Application. It deals with stale caches, lost races, the back-off and the
 // write budget. It does not decide which write a child needs.
 //
-// Call [Client.Read] first, and [Client.Finish] last. Every write and dry run is a method of a [Permit].
+// Call [Client.Read] first, and [Client.Finish] last. Every write and dry run is a method of a [Writer].
 package object
 
 import (
@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/ratelimit"
 )
 
 // Config has the clients and the state that the children of one Application share during one reconcile.
@@ -25,17 +25,17 @@ type Config struct {
 	Client    client.Client
 	APIReader client.Reader
 	// Applier applies as the operator's field manager.
-	Applier *ssa.Applier
-	Clock   clock.PassiveClock
-	Pacer   *pace.Pacer
-	Turns   *pace.Turns
-	Metrics *metrics.Instruments
+	Applier      *ssa.Applier
+	Clock        clock.PassiveClock
+	Backoff      *ratelimit.Backoff
+	LargeObjects *ratelimit.LargeObjectLock
+	Metrics      *metrics.Instruments
 
 	App *v1alpha1.Application
 	// Spec identifies the spec of App.
 	Spec string
 	// Budget bounds the writes to all children of App.
-	Budget   *pace.Budget
+	Budget   *ratelimit.Budget
 	Workload *Workload
 }
 
@@ -43,7 +43,7 @@ type Config struct {
 type Memory struct {
 	// memo has the last result of a plan, and retry the last failure.
 	memo  ssa.Memo
-	retry pace.Retry
+	retry ratelimit.Retry
 
 	cache     cacheTrust
 	confirmed confirmation
@@ -53,10 +53,10 @@ type Memory struct {
 func (m *Memory) SpecChanged() { m.retry.ForgetError() }
 
 // SpecChangedBeyondReplicas also resets the back-off.
-func (m *Memory) SpecChangedBeyondReplicas() { m.retry = pace.Retry{} }
+func (m *Memory) SpecChangedBeyondReplicas() { m.retry = ratelimit.Retry{} }
 
 // Retry returns a copy of the scheduled retry.
-func (m *Memory) Retry() pace.Retry { return m.retry }
+func (m *Memory) Retry() ratelimit.Retry { return m.retry }
 
 // Client reads and writes one child during one reconcile.
 type Client struct {

@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/ratelimit"
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
@@ -74,12 +74,12 @@ func newClient(t *testing.T) (*Client, *server) {
 	t.Helper()
 	s := &server{app: fixture.App(), deployment: fixture.Deployment()}
 	config := &Config{
-		Client: s, APIReader: s, App: fixture.App(), Spec: "spec", Budget: &pace.Budget{}, Workload: &Workload{}, Metrics: metrics.New(),
+		Client: s, APIReader: s, App: fixture.App(), Spec: "spec", Budget: &ratelimit.Budget{}, Workload: &Workload{}, Metrics: metrics.New(),
 		Applier: &ssa.Applier{Client: s, FieldManager: v1alpha1.FieldManager},
 		Clock:   clocktesting.NewFakePassiveClock(fixture.Start),
-		Pacer:   &pace.Pacer{Min: time.Second, Max: time.Minute},
+		Backoff: &ratelimit.Backoff{Min: time.Second, Max: time.Minute},
 	}
-	config.Budget.Fill(pace.WriteBudget{Burst: burst, Interval: time.Minute}, [sha256.Size]byte{1})
+	config.Budget.Fill(ratelimit.WriteBudget{Burst: burst, Interval: time.Minute}, [sha256.Size]byte{1})
 	c := NewClient(config, desired.Table[0], &Memory{}, &outcome.Result{})
 	if err := c.Read(t.Context(), s, s); err != nil {
 		t.Fatal(err)
@@ -90,7 +90,7 @@ func newClient(t *testing.T) (*Client, *server) {
 // charges empties the budget of a client, and returns how many writes had been charged before.
 func charges(c *Client) int {
 	left := 0
-	for c.spend(pace.Required) == nil {
+	for c.spend(ratelimit.Required) == nil {
 		left++
 	}
 	return burst - left
@@ -101,7 +101,7 @@ func TestWriteThatLosesToStatusWritesIsRepeatedThreeTimesWithoutACharge(t *testi
 	for write := range 2 {
 		attempts := 0
 		for {
-			mustPermit(t, c, ApplySpec)
+			mustWriter(t, c, ApplySpec)
 			attempts++
 			s.deployment.ResourceVersion += "1"
 			newer := c.LostToStatusWrite(t.Context(), fixture.StaleVersion())

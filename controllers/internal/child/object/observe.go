@@ -6,8 +6,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/childplan"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 // Live returns the last seen object with the child's name, whoever controls it. It is nil if none exists.
@@ -37,20 +37,20 @@ func (c *Client) observe(live client.Object) {
 // Workload has the facts that earlier versions of an Application's Deployment have shown. The zero value is empty.
 type Workload struct {
 	replicas *int32
-	serving  *reach.Pods
+	serving  *endpoints.Pods
 }
 
 // Replicas returns the count of the last known Deployment, or nil. A re-created Deployment starts with it.
 func (w *Workload) Replicas() *int32 { return w.replicas }
 
 // Serving describes the newest pods that were observed as available, or is nil.
-func (w *Workload) Serving() *reach.Pods { return w.serving }
+func (w *Workload) Serving() *endpoints.Pods { return w.serving }
 
 func (w *Workload) observe(app *v1alpha1.Application, live client.Object) {
 	if deployment, ok := live.(*appsv1.Deployment); ok && metav1.IsControlledBy(deployment, app) {
 		w.replicas = deployment.Spec.Replicas
-		w.serving = reach.Serving(deployment, w.serving)
+		w.serving = endpoints.Serving(deployment, w.serving)
 	} else if w.replicas == nil {
-		w.replicas = together.ReportedReplicas(app)
+		w.replicas = childplan.ReportedReplicas(app)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/controllers/childplan"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 )
 
@@ -24,7 +24,7 @@ func (c *Client) Read(ctx context.Context, own, others client.Reader) error {
 			return err
 		}
 	}
-	if live != nil && together.Ignores(c.config.App, c.row, live) {
+	if live != nil && childplan.Ignores(c.config.App, c.row, live) {
 		live = nil
 	}
 	c.observe(live)
@@ -78,7 +78,7 @@ func (c *Client) read(ctx context.Context, own, others client.Reader) (client.Ob
 		if !wanted && !metav1.IsControlledBy(live, c.config.App) {
 			return live, nil
 		}
-		if err := c.config.Turns.TakeLarge(client.ObjectKeyFromObject(c.config.App)); err != nil {
+		if err := c.config.LargeObjects.TryLock(client.ObjectKeyFromObject(c.config.App)); err != nil {
 			return nil, err
 		}
 		return c.readUncached(ctx)
@@ -109,7 +109,7 @@ func (c *Client) readUncached(ctx context.Context) (client.Object, error) {
 		return nil, client.IgnoreNotFound(err)
 	}
 	if oversized.Is(live) {
-		return live, c.config.Turns.TakeLarge(client.ObjectKeyFromObject(c.config.App))
+		return live, c.config.LargeObjects.TryLock(client.ObjectKeyFromObject(c.config.App))
 	}
 	return live, nil
 }

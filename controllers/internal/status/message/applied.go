@@ -8,8 +8,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
@@ -24,7 +24,7 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 	managed, _ := managedfields.Parse(result.Live.GetManagedFields()) // an entry that cannot be parsed is left out of the message
 	owners := map[string][]string{}
 	for _, entry := range managed {
-		if entry.Manager == record.Operator {
+		if entry.Manager == fieldmanager.Operator {
 			continue
 		}
 		entry.Fields.Intersection(released).Iterate(func(path fieldpath.Path) {

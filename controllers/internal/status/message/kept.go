@@ -10,8 +10,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -59,7 +59,7 @@ func unownedIn(result *outcome.Result) func(...fieldpath.Path) bool {
 		}
 		for _, entry := range managed {
 			for _, field := range fields {
-				isReleased := entry.Manager == record.Operator && result.Intent != nil && !managedfields.Holds(result.Intent.Fields(), field)
+				isReleased := entry.Manager == fieldmanager.Operator && result.Intent != nil && !managedfields.Holds(result.Intent.Fields(), field)
 				if managedfields.Holds(entry.Fields, field) && !isReleased {
 					return false
 				}

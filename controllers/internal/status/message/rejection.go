@@ -14,8 +14,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
@@ -98,7 +98,7 @@ func unownedObstacles(result *outcome.Result) string {
 		return ""
 	}
 	var fields []string
-	for _, path := range plan.UnownedObstacles(result.Intent, result.Live, outcome.RejectedFields(result.Err)) {
+	for _, path := range planner.UnownedObstacles(result.Intent, result.Live, outcome.RejectedFields(result.Err)) {
 		fields = append(fields, phrase.Path(path.String()))
 	}
 	if len(fields) == 0 {

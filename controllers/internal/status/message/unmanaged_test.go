@@ -13,9 +13,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/test/support/fixture"
 )
@@ -98,7 +98,7 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			intent, err := ownership.NewIntent(applyconfigurations.NewTypeConverter(clientgoscheme.Scheme), record.Operator, config)
+			intent, err := ownership.NewIntent(applyconfigurations.NewTypeConverter(clientgoscheme.Scheme), fieldmanager.Operator, config)
 			if err != nil {
 				t.Fatal(err)
 			}

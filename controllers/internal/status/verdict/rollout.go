@@ -4,7 +4,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // Rollout is the state of the pods, as the Deployment reports it.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
 var flagName = regexp.MustCompile(`^--[a-z-]+$`)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
 // shells lists the shells to test with. Those that are not installed are skipped; sh is always present.

@@ -9,7 +9,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"

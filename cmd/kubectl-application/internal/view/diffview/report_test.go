@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
@@ -140,7 +140,7 @@ func predict(t *testing.T, server *fieldserver.Server, child *children.Child) *o
 	t.Helper()
 	c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 		Apply: func(_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
-			object := config.(*wire.Configuration).Object()
+			object := config.(*applybody.Configuration).Object()
 			err := server.ApplyObject(v1alpha1.FieldManager, object)
 			object.Object = live(t, server).Object
 			return err

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 

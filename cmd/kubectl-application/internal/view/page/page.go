@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status"

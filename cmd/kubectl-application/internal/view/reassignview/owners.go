@@ -6,8 +6,8 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
@@ -98,7 +98,7 @@ const nobody = "nobody"
 func ownersAfter(change *reassign.Change, path fieldpath.Path) string {
 	after := owners(change.After, path)
 	if change.Verb == reassign.VerbTake && after == nobody {
-		return words.ShortManagers(record.Operator)
+		return words.ShortManagers(fieldmanager.Operator)
 	}
 	return after
 }

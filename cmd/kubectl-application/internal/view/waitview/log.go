@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
 )
 

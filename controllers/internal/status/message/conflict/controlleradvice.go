@@ -7,8 +7,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
@@ -48,7 +48,7 @@ func adviceOnFields(
 		parts = append(parts, keepRules)
 	}
 	take := "To apply the spec's value, " + takeField
-	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) && !c.IsFirm() }) {
+	if slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return fieldmanager.MayKeepWriting(c.Owner()) && !c.IsFirm() }) {
 		take = "If a manager keeps writing a field, set spec.conflictPolicy to Yield. If it has stopped, and the spec's value should apply, " + takeField
 	} else if slices.ContainsFunc(conflicts, isWithAutoscaler) {
 		take = "If no HorizontalPodAutoscaler sets the count any more, and the spec's value should apply, " + takeField

@@ -6,7 +6,7 @@ import "mycompany.io/application-operator/apis/application/v1alpha1"
 // shop:1@sha256:aaa, so kubectl cannot give the Deployment the spec's value.
 //
 // The operator does not end that claim itself: a person who pins that digest on purpose leaves the same Deployment.
-func adviceOnRewrittenValues(app *v1alpha1.Application, h *hotfix) string {
+func adviceOnRewrittenValues(app *v1alpha1.Application, h *hotfixFacts) string {
 	if app.Status.MutationDigest == "" || !h.changesPods || h.isPolicyEnough {
 		return ""
 	}

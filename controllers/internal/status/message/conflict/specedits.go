@@ -12,9 +12,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -35,7 +35,7 @@ const removeDuplicates = "remove the duplicates from the live list, keeping the 
 // specEdits lists the edits of the spec that end the conflict on one field. It returns "" if no field of the spec can set that field.
 func specEdits(sources *desired.Sources, c *outcome.Result, valueAt liveValue, field ownership.FieldConflict) string {
 	conflict := field.Conflicts[0]
-	if conflict.Owner() == record.Kept {
+	if conflict.Owner() == fieldmanager.Kept {
 		return "put the kept value into Git"
 	}
 	source, exists := sourceOf(sources, c, conflict)

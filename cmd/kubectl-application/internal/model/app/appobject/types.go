@@ -13,8 +13,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/desired/schemas"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 

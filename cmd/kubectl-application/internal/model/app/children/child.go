@@ -11,15 +11,15 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/controllers/childplan"
+	"mycompany.io/application-operator/controllers/childplan/adoption"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 // Objects are the children that an Application can have, in the order in which the operator applies them.
@@ -67,7 +67,7 @@ func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
 func (c *Child) DuringRollout(deployment *appsv1.Deployment) *Child {
 	during := *c
 	if c.Object == appobject.Service {
-		if interim, err := reach.Bridge(appobject.TypesOf(c.Object), c.Intent, AsObject(c.Live), deployment, nil); err == nil {
+		if interim, err := endpoints.Bridge(appobject.TypesOf(c.Object), c.Intent, AsObject(c.Live), deployment, nil); err == nil {
 			during.Intent, during.unyielded = interim, nil
 		}
 	}
@@ -122,9 +122,9 @@ func (c *Child) WaitFor(deployment *Child) (err error) {
 	if c.Object != appobject.Service || !c.IsManaged() || deployment.SkipReason() == "" || metav1.IsControlledBy(deployment.Live, c.App) {
 		return nil
 	}
-	c.Wait, _, err = together.Check(c.App, desired.ServiceID, []together.Child{
+	c.Wait, _, err = childplan.Check(c.App, desired.ServiceID, []childplan.Child{
 		{Row: deployment.Object.Row(), Foreign: deployment.Live},
-		{Row: c.Object.Row(), Child: reach.Child{Live: c.Live}},
+		{Row: c.Object.Row(), Child: endpoints.Child{Live: c.Live}},
 	})
 	return err
 }

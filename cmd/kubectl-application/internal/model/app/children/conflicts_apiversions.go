@@ -8,8 +8,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/controllers/childplan"
 )
 
 // A manager can own fields at another API version than the operator's, as one that patches an autoscaler as autoscaling/v1 does.
@@ -98,10 +98,10 @@ func (c *Child) conflictsAtOtherVersions() ([]ownership.Conflict, error) {
 	}), nil
 }
 
-// planAcrossVersions is together.Plan with the conflicts at other API versions.
-func (c *Child) planAcrossVersions() (*together.Planned, error) {
+// planAcrossVersions is childplan.Plan with the conflicts at other API versions.
+func (c *Child) planAcrossVersions() (*childplan.Planned, error) {
 	in := c.input()
-	planned, err := together.Plan(in)
+	planned, err := childplan.Plan(in)
 	if err != nil || planned.Apply == nil {
 		return planned, err
 	}
@@ -122,7 +122,7 @@ func (c *Child) planAcrossVersions() (*together.Planned, error) {
 	if err != nil {
 		return nil, err
 	}
-	planned, err = together.Plan(in)
+	planned, err = childplan.Plan(in)
 	if err != nil {
 		return nil, err
 	}

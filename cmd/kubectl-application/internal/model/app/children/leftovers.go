@@ -11,9 +11,10 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/childplan"
 )
 
 // Leftovers returns the parts of the pod template or the Service's ports that are not in the spec, and that no
@@ -41,7 +42,7 @@ func (c *Child) LeftoversBeyond(defaulted *unstructured.Unstructured) []fieldpat
 
 	// The API server allocates node ports, and keeps the pull policy that it has chosen for an earlier image.
 	return slices.DeleteFunc(parts, func(path fieldpath.Path) bool {
-		return ptr.Deref(path[len(path)-1].FieldName, "") == "nodePort" || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path))
+		return ptr.Deref(path[len(path)-1].FieldName, "") == "nodePort" || serverdefault.MayBeDefault(path, ownership.ValueAt(c.Live.Object, path))
 	})
 }
 
@@ -63,7 +64,7 @@ func (c *Child) PartsOf(fields *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && managedfields.IsWithin(path, root) })
-		if root < 0 || c.IsDesired(path) || record.HasDefault(c.Live, path) {
+		if root < 0 || c.IsDesired(path) || serverdefault.HasDefault(c.Live, path) {
 			return
 		}
 		if ownership.IsKey(path) && c.IsDesired(path[:len(path)-1]) {
@@ -91,7 +92,7 @@ func (c *Child) ValuesOutsideParts(fields *fieldpath.Set) ([]fieldpath.Path, err
 	}
 	var values []fieldpath.Path
 	for path := range fields.RecursiveDifference(fieldpath.NewSet(leftoverRoots...)).All() {
-		if _, hasValue := valueAt(path); hasValue && !c.IsDesired(path) && !record.HasDefault(c.Live, path) {
+		if _, hasValue := valueAt(path); hasValue && !c.IsDesired(path) && !serverdefault.HasDefault(c.Live, path) {
 			values = append(values, path.Copy())
 		}
 	}
@@ -101,7 +102,7 @@ func (c *Child) ValuesOutsideParts(fields *fieldpath.Set) ([]fieldpath.Path, err
 // RemovalWarning names the values of other managers that the child would lose on its way from one state to another. It
 // returns "" if there are none.
 func (c *Child) RemovalWarning(before, after ownership.Object) (string, error) {
-	removed, err := record.Removed(before, after)
+	removed, err := childplan.LostFields(before, after)
 	if err != nil || len(removed) == 0 {
 		return "", err
 	}

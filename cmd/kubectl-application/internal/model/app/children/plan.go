@@ -8,16 +8,16 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
-	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/controllers/childplan"
 )
 
 // Planned returns the operator's next action for the child; for a paused Application, the one after it is resumed.
 // Besides the conflicts that a comparison finds, the plan has those that only a rejected apply reveals.
-func (c *Child) Planned() (*together.Planned, error) {
+func (c *Child) Planned() (*childplan.Planned, error) {
 	planned, err := c.planAcrossVersions()
 	if err != nil || planned.Apply == nil || c.Live == nil || len(planned.Apply.Steps) == 0 {
 		return planned, err // without an apply, the API server has nothing to reject
@@ -34,8 +34,8 @@ func (c *Child) Planned() (*together.Planned, error) {
 
 // input returns the input of the plan. The plugin knows neither the operator's flags nor its memory, so it assumes an
 // operator that has just started without --legacy-field-managers.
-func (c *Child) input() together.Input {
-	in := together.Input{
+func (c *Child) input() childplan.Input {
+	in := childplan.Input{
 		App: c.App, Row: c.Object.Row(), Types: appobject.TypesOf(c.Object), Live: AsObject(c.Live),
 		RetiredScaler: desired.HasRetiredScaler(c.App), Resume: true,
 	}
@@ -63,7 +63,7 @@ type Plans map[appobject.ID]*ssa.Plan
 func (c *Child) Merged() (*unstructured.Unstructured, error) {
 	in, yielding := c.input(), *c.App
 	in.App, yielding.Spec.ConflictPolicy = &yielding, v1alpha1.ConflictYield
-	switch planned, err := together.Plan(in); {
+	switch planned, err := childplan.Plan(in); {
 	case err != nil:
 		return nil, err
 	case planned.Apply == nil || planned.Apply.Blocked:
@@ -75,7 +75,7 @@ func (c *Child) Merged() (*unstructured.Unstructured, error) {
 
 // Target returns the intent without the fields that conflict, and without those that would be yielded along with them.
 func (c *Child) Target() (*ownership.Intent, error) {
-	plan, err := (&ssa.Applier{Types: appobject.TypesOf(c.Object), FieldManager: record.Operator.Name}).Plan(c.Intent, c.Live, ssa.Yield)
+	plan, err := (&ssa.Applier{Types: appobject.TypesOf(c.Object), FieldManager: fieldmanager.Operator.Name}).Plan(c.Intent, c.Live, ssa.Yield)
 	if err != nil {
 		return nil, err
 	}

@@ -12,8 +12,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/traffic"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 // Releases are the pod templates of a Deployment.
@@ -67,7 +67,7 @@ func (r Releases) StaleReferences(own *Child, all Services) []StaleReference {
 	}
 	for i := range all.Items {
 		service := &all.Items[i]
-		if service.Name == ownName || !reach.Selects(&service.Spec, r.Current) {
+		if service.Name == ownName || !endpoints.Selects(&service.Spec, r.Current) {
 			continue
 		}
 		if own != nil && own.App.Spec.Expose == "" && metav1.IsControlledBy(service, own.App) {
@@ -148,7 +148,7 @@ func (c *Child) staleTargets(releases Releases) (stale []StaleReference) {
 		return nil
 	}
 	desired, next, err := c.Services()
-	if err != nil || !reach.Selects(&next.Spec, releases.Current) {
+	if err != nil || !endpoints.Selects(&next.Spec, releases.Current) {
 		return nil
 	}
 	own := c.App.Ports()

@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // Severity rates a state. The zero value is for information that needs no rating.

@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // ServingPods returns the templates of the ReplicaSets that have available pods and are not failing. If the ReplicaSets cannot be

@@ -9,12 +9,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
-	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // OwnService returns the live Service if the Application controls it, and otherwise nil.
@@ -44,10 +44,10 @@ func (s *State) ServiceOutage() string {
 	}
 
 	pods := &s.Deployment.Spec.Template
-	if !reach.Selects(&service.Spec, pods) {
+	if !endpoints.Selects(&service.Spec, pods) {
 		return fmt.Sprintf("Service %s selects none of this Application's pods", service.Name)
 	}
-	if ports := reach.WithoutTarget(&service.Spec, pods); len(ports) > 0 {
+	if ports := endpoints.WithoutTarget(&service.Spec, pods); len(ports) > 0 {
 		return fmt.Sprintf("Service %s reaches no pod on port %d, because no container has a port named %s",
 			service.Name, ports[0].Port, printable.Text(ports[0].TargetPort.StrVal))
 	}

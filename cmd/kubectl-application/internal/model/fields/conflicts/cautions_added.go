@@ -7,13 +7,12 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
 // Additions returns the cautions on the fields that a hotfix has added, because no conflict shows those. It offers no removal of
@@ -25,7 +24,7 @@ func Additions(target shell.Target, s *snapshot.State, found []Conflict, shown .
 	wanted := wantedChildren(s, found)
 	isShown := func(part fieldpath.Path) bool { return slices.ContainsFunc(shown, part.Equals) }
 	for _, child := range InRemovalOrder(s.Children) {
-		added := split(together.AddedByHotfix(s.App, child.Object.Row().ID, wanted))
+		added := split(hotfix.Added(s.App, child.Object.Row().ID, wanted))
 		added.Removable = slices.DeleteFunc(added.Removable, isShown)
 		cautions = append(cautions, added.cautions(target, child)...)
 	}
@@ -88,7 +87,7 @@ func (p Parts) cautions(target shell.Target, child *children.Child) (cautions []
 
 // SplitByNeed divides parts of a child that the spec lacks.
 func SplitByNeed(s *snapshot.State, child *children.Child, found []Conflict, parts []fieldpath.Path) Parts {
-	_, isNeeded := together.AddedByHotfix(s.App, child.Object.Row().ID, wantedChildren(s, found))
+	_, isNeeded := hotfix.Added(s.App, child.Object.Row().ID, wantedChildren(s, found))
 	return split(parts, isNeeded)
 }
 
@@ -106,13 +105,13 @@ func split(parts []fieldpath.Path, isNeeded func(fieldpath.Path) bool) (p Parts)
 	return p
 }
 
-// wantedChildren describes the children that the spec asks for to package together.
-func wantedChildren(s *snapshot.State, found []Conflict) (wanted []together.Child) {
+// wantedChildren describes the children that the spec asks for to package hotfix.
+func wantedChildren(s *snapshot.State, found []Conflict) (wanted []hotfix.Child) {
 	for _, child := range s.Children {
 		if child.Intent == nil {
 			continue
 		}
-		c := together.Child{Row: child.Object.Row(), Child: reach.Child{Live: children.AsObject(child.Live), Desired: child.Intent}}
+		c := hotfix.Child{Row: child.Object.Row(), Live: children.AsObject(child.Live), Desired: child.Intent}
 		for i := range found {
 			if found[i].Object == child.Object {
 				c.Conflicts = append(c.Conflicts, ownership.Conflict{Path: found[i].Path})

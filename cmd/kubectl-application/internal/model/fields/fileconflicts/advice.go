@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
@@ -376,7 +376,7 @@ func (a adviser) combine(fields []advised) (all []Advice) {
 
 // keepsWriting reports whether a manager may be a controller that writes a field again.
 func keepsWriting(m managedfields.Manager) bool {
-	return record.MayKeepWriting(m) && m.Name != toolapply.Handover && !strings.HasPrefix(m.Name, "kubectl")
+	return fieldmanager.MayKeepWriting(m) && m.Name != toolapply.Handover && !strings.HasPrefix(m.Name, "kubectl")
 }
 
 // mayHoldNeededFields reports whether a manager can own fields that no manifest has had, so that one command must not delete them all.

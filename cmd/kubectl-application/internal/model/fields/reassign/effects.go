@@ -3,9 +3,9 @@ package reassign
 import (
 	"slices"
 
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
@@ -31,7 +31,7 @@ func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 			continue
 		}
 		for _, entry := range entriesOf(child) {
-			if isOther(entry.Manager) && operatorrecord.MayKeepWriting(entry.Manager) &&
+			if isOther(entry.Manager) && fieldmanager.MayKeepWriting(entry.Manager) &&
 				!entry.Fields.Intersection(matchingAfter.Difference(matchingBefore)).Empty() {
 				managers = append(managers, entry.Manager)
 			}
@@ -43,7 +43,7 @@ func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 // HoldsKeptValues reports whether the manager application-kept protects a value once the plan has been sent.
 func (p *Plan) HoldsKeptValues() bool {
 	return slices.ContainsFunc(p.Changes, func(c *Change) bool {
-		if c.MovesKeptClaims && !c.Failed && c.move.to == operatorrecord.Kept {
+		if c.MovesKeptClaims && !c.Failed && c.move.to == fieldmanager.Kept {
 			return true
 		}
 		return c.Kept != nil && deploytools.GitOps(p.State.Application) != nil && slices.ContainsFunc(p.State.Children, hasKeptClaims)
@@ -51,7 +51,7 @@ func (p *Plan) HoldsKeptValues() bool {
 }
 
 func hasKeptClaims(child *children.Child) bool {
-	return child.Live != nil && !entriesOf(child).Fields(operatorrecord.Kept).Empty()
+	return child.Live != nil && !entriesOf(child).Fields(fieldmanager.Kept).Empty()
 }
 
 // Remaining returns the fields of a change's child that still conflict after the whole plan, and whether they block the

@@ -11,11 +11,11 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
-	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/traffic"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 // lossesByRemoval describes, by name, each Service of the namespace that uses a pod label, a port or a container which "take --remove"
@@ -52,10 +52,10 @@ func (p *Plan) lossesByRemoval(ctx context.Context, c *kube.Client) (map[string]
 
 // describeLoss returns a sentence if a Service reaches the pods only before a removal, and otherwise "".
 func describeLoss(service *corev1.Service, before, after *corev1.PodTemplateSpec) string {
-	if !reach.Selects(&service.Spec, before) {
+	if !endpoints.Selects(&service.Spec, before) {
 		return ""
 	}
-	if !reach.Selects(&service.Spec, after) {
+	if !endpoints.Selects(&service.Spec, after) {
 		return fmt.Sprintf("Service %s would lose its pods, because it selects a removed label", service.Name)
 	}
 	for _, port := range service.Spec.Ports {

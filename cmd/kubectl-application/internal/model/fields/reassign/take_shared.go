@@ -4,11 +4,14 @@ import (
 	"context"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
@@ -34,11 +37,11 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	claims, err := operatorrecord.Claims(child.Intent, child.Live, m.from, m.fields.Intersection(target.Fields()))
+	claims, err := takeover.Claims(child.Intent, child.Live, fieldmanager.Operator, m.from, m.fields.Intersection(target.Fields()))
 	if err != nil || len(claims) == 0 {
 		return nil, err
 	}
-	entries, err := operatorrecord.Move(target, child.Live, claims, m.to)
+	entries, err := moveClaims(target, child.Live, claims, m.to)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +81,7 @@ func selectedOf(fields *fieldpath.Set, child *children.Child, selection *childre
 
 // isSpared reports whether a manager keeps its shared fields unless --manager names it. An autoscaler would write the
 // replica count again, and application-kept protects a hotfix.
-func isSpared(m managedfields.Manager) bool { return m.IsAutoscaler() || m == operatorrecord.Kept }
+func isSpared(m managedfields.Manager) bool { return m.IsAutoscaler() || m == fieldmanager.Kept }
 
 // TakeSharedCommand returns the command that takes shared fields from the given managers. If "take --shared" would
 // spare all of them, the command names the first with --manager.
@@ -124,10 +127,10 @@ func TakeShared(s *snapshot.State, selection *children.Selection) ([]*Change, er
 func afterKeep(s *snapshot.State, selection *children.Selection, kept *Change, earlier []*Change) ([]*Change, error) {
 	to := operator
 	if deploytools.GitOps(s.Application) != nil {
-		to = operatorrecord.Kept
+		to = fieldmanager.Kept
 	}
 	from := func(m managedfields.Manager) bool {
-		neverReleases := m.IsOneTime() || m == operatorrecord.Kept
+		neverReleases := m.IsOneTime() || m == fieldmanager.Kept
 		isSelected := selection.Manager == "" || m.Name == selection.Manager
 		return neverReleases && m != to && isSelected
 	}
@@ -188,4 +191,14 @@ func ManagersLosingClaims(changes ...*Change) (managers []managedfields.Manager)
 	}
 	slices.SortFunc(managers, managedfields.Compare)
 	return slices.Compact(managers)
+}
+
+// moveClaims returns the managedFields of an object with the claims transferred to another manager. If that manager is the
+// operator, it gets only the fields of the intent, because its next apply would remove the others. Those lose their
+// owner and keep their values.
+func moveClaims(intent *ownership.Intent, live metav1.Object, claims managedfields.Entries, to managedfields.Manager) ([]metav1.ManagedFieldsEntry, error) {
+	if to == fieldmanager.Operator {
+		return takeover.Take(intent, live, claims, to)
+	}
+	return takeover.Move(live, claims, claims.AllFields(), to, intent.GroupVersionKind().GroupVersion())
 }

@@ -9,7 +9,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 )
@@ -95,7 +95,7 @@ func (t *Transfer) hasDefault(manifest *unstructured.Unstructured, path fieldpat
 	if last := len(path) - 1; path[last].Equals(fieldpath.FieldNameElement("imagePullPolicy")) { // its default follows the next image
 		imagePath := append(path[:last].Copy(), fieldpath.FieldNameElement("image"))
 		image, _ := ownership.ValueAt(manifest.Object, imagePath).(string)
-		return ownership.ValueAt(t.Live.Object, path) == string(record.DefaultPullPolicy(image))
+		return ownership.ValueAt(t.Live.Object, path) == string(serverdefault.PullPolicy(image))
 	}
 	return toolapply.IsDefault(t.Live, path)
 }

@@ -12,14 +12,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/adoption"
-	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/controllers/childplan"
+	"mycompany.io/application-operator/controllers/childplan/adoption"
 )
 
 // Restored is the plan by which an existing Application adopts children that were restored from a backup.
@@ -61,16 +61,16 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *snapshot.State, isName
 	if s.Deployment == nil {
 		return r, r.checkMissingDeployment(ctx, c, s)
 	}
-	if _, hasLabel := s.App.Labels[together.RestoreLabel]; hasLabel && len(r.Steps) > 0 {
+	if _, hasLabel := s.App.Labels[childplan.RestoreLabel]; hasLabel && len(r.Steps) > 0 {
 		r.EndsWait = true
-		r.Steps = append(r.Steps, "remove the label "+together.RestoreLabel+" from the Application")
+		r.Steps = append(r.Steps, "remove the label "+childplan.RestoreLabel+" from the Application")
 	}
 	return r, nil
 }
 
 // checkMissingDeployment fails if other children would be adopted although the Deployment may still be restored.
 func (r *Restored) checkMissingDeployment(ctx context.Context, c *kube.Client, s *snapshot.State) error {
-	if wait, _ := together.RestoreWait(s.App, time.Now()); wait != "" {
+	if wait, _ := childplan.RestoreWait(s.App, time.Now()); wait != "" {
 		r.Note = "deployment/" + s.App.Name + " " + wait
 	}
 	if len(r.Steps) == 0 {

@@ -5,7 +5,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 )
 
 // These fields have a default and no short field, so each of them would need a partial object.
@@ -38,7 +38,7 @@ func (c *converter) normalizeDefaults() {
 func omitDefaults(object *unstructured.Unstructured, parent fieldpath.Path, names []string) {
 	fields, _ := ownership.ValueAt(object.Object, parent).(map[string]any)
 	for _, name := range names {
-		if record.HasDefault(object, append(parent.Copy(), fieldpath.FieldNameElement(name))) {
+		if serverdefault.HasDefault(object, append(parent.Copy(), fieldpath.FieldNameElement(name))) {
 			delete(fields, name)
 		}
 	}

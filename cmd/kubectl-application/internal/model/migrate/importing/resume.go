@@ -9,14 +9,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/adoption"
-	"mycompany.io/application-operator/applyconfigs/decode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/controllers/childplan/adoption"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // An import can be repeated at any point. An adoption annotates the children with the consent, creates the Application,

@@ -11,7 +11,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
@@ -25,7 +25,7 @@ func decodeOptional(object *unstructured.Unstructured) (ownership.Object, error)
 	v1 := &autoscalingv1.HorizontalPodAutoscaler{}
 	err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, v1)
 
-	spec := record.DefaultAutoscalerSpec()
+	spec := serverdefault.Autoscaler()
 	spec.ScaleTargetRef = autoscalingv2.CrossVersionObjectReference(v1.Spec.ScaleTargetRef)
 	spec.MinReplicas = cmp.Or(v1.Spec.MinReplicas, spec.MinReplicas)
 	spec.MaxReplicas = v1.Spec.MaxReplicas

@@ -11,8 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/adoption"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
@@ -22,6 +20,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/controllers/childplan/adoption"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // Next is the command that a report recommends to the user.

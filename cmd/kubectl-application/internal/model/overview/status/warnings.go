@@ -9,8 +9,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
@@ -130,7 +130,7 @@ func yielded(target shell.Target, s *snapshot.State, conflicting []conflicts.Con
 	for i := range conflicting {
 		c := &conflicting[i]
 		isAbandoned := slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool {
-			return o.Identity().IsOneTime() || o.Identity() == record.Kept || o.Identity() == managedfields.ScaledToZero
+			return o.Identity().IsOneTime() || o.Identity() == fieldmanager.Kept || o.Identity() == managedfields.ScaledToZero
 		})
 		if !c.Object.IsChild() {
 			continue
@@ -177,16 +177,16 @@ func shared(target shell.Target, s *snapshot.State) *Warning {
 		Remedy: Next{Why: "take the shared fields, which changes no value", Command: reassign.TakeSharedCommand(target, s.App.Name, managers)},
 	}
 	switch {
-	case slices.Contains(managers, record.Kept):
+	case slices.Contains(managers, fieldmanager.Kept):
 		w.Remedy.Why = "once the kept values are in Git, " + w.Remedy.Why
-		w.Remedy.Command = target.Kubectl("application", "take", s.App.Name, "--shared", "--manager="+record.Kept.Name)
-	case slices.ContainsFunc(managers, record.MayKeepWriting):
+		w.Remedy.Command = target.Kubectl("application", "take", s.App.Name, "--shared", "--manager="+fieldmanager.Kept.Name)
+	case slices.ContainsFunc(managers, fieldmanager.MayKeepWriting):
 		w.Remedy.Why = "if the other manager has stopped writing them, " + w.Remedy.Why
 		if !yields {
 			w.Message += " If the other manager keeps writing them, set spec.conflictPolicy to Yield."
 		}
 	}
-	if deploytools.GitOps(s.App) != nil && !slices.Contains(managers, record.Kept) {
+	if deploytools.GitOps(s.App) != nil && !slices.Contains(managers, fieldmanager.Kept) {
 		w.Remedy.Why = "commit the values to Git, and only then, " + w.Remedy.Why
 	}
 	return w

@@ -7,7 +7,7 @@ import (
 
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
 const markerKey = `"$imagepolicy"`

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
@@ -58,8 +58,8 @@ const ArgoCDInstallationID = "argocd.argoproj.io/installation-id"
 const (
 	helmMarks        = "meta.helm.sh/"
 	helmHook         = "helm.sh/hook"
-	helmReleaseMark  = record.FluxHelmReleaseLabel
-	argoCDTrackingID = record.ArgoCDTrackingAnnotation
+	helmReleaseMark  = fieldmanager.FluxHelmReleaseLabel
+	argoCDTrackingID = fieldmanager.ArgoCDTrackingAnnotation
 )
 
 // The known tools.
@@ -93,7 +93,7 @@ var (
 	Flux = &Tool{
 		Name: "Flux", Manager: "kustomize-controller",
 		Forces: true,
-		marks:  []string{record.FluxKustomizationLabel}, managerIsMark: true,
+		marks:  []string{fieldmanager.FluxKustomizationLabel}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
 		keep:            []keepAnnotation{{key: fluxPruneKey, value: "disabled"}},
 		leaving:         leavingFlux,

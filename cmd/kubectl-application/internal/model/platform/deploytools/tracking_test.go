@@ -31,7 +31,7 @@ func TestHelmReleaseNeedsHelmKeepAnnotation(t *testing.T) {
 	}
 }
 
-// The marks that package record knows must be those by which a tool tracks an object.
+// The marks that package fieldmanager knows must be those by which a tool tracks an object.
 func TestGitOpsToolIsRecognizedByEachOfItsMarks(t *testing.T) {
 	for _, tool := range []*Tool{ArgoCD, Flux, FluxHelm} {
 		for _, mark := range tool.marks {

@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
 func TestUnmarkOmitsOnlyTrackingMarks(t *testing.T) {
@@ -111,7 +111,7 @@ func TestUnmarkUndoesOnlyTheAdoptionsChangesOfKeepAnnotations(t *testing.T) {
 			recorded: "Prune=confirm,Validate=false", want: "Validate=false,Prune=confirm",
 		},
 		"beside an outdated record": {key: sync, live: both, owners: added, recorded: "Replace=true"},
-		"set by the spec":           {key: sync, live: both, owners: []managedfields.Manager{record.Operator}, want: both},
+		"set by the spec":           {key: sync, live: both, owners: []managedfields.Manager{fieldmanager.Operator}, want: both},
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := withMetadata(t, "")

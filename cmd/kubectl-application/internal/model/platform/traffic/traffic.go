@@ -57,7 +57,7 @@ func Check(c Change) *Loss {
 	return nil
 }
 
-// Selects reports whether a Service, which may be nil, selects some pods. Unlike reach.Selects, it compares pod-template-hash too.
+// Selects reports whether a Service, which may be nil, selects some pods. Unlike endpoints.Selects, it compares pod-template-hash too.
 func Selects(service *corev1.Service, pods *corev1.PodTemplateSpec) bool {
 	if service == nil || service.Spec.Type == corev1.ServiceTypeExternalName || len(service.Spec.Selector) == 0 {
 		return false

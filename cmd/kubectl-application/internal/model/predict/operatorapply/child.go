@@ -17,10 +17,10 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
-	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/childplan"
 )
 
 // Effect is the predicted effect of a reconcile on a child. Its value completes a sentence about the child.
@@ -51,7 +51,7 @@ type Outcome struct {
 	// HasLeftSpec is set if the operator deletes the child, even if another child delays the deletion.
 	HasLeftSpec bool
 
-	planned *together.Planned
+	planned *childplan.Planned
 }
 
 // ReleasedField is a field that the operator owns and would stop applying, because it has left the spec.
@@ -117,7 +117,7 @@ func conflictingFields(err error) (fields []string) {
 	return fields
 }
 
-func deletionOf(child *children.Child, planned *together.Planned) *Outcome {
+func deletionOf(child *children.Child, planned *childplan.Planned) *Outcome {
 	return &Outcome{Child: child, Effect: Deleted, Before: child.Live, HasLeftSpec: true, planned: planned}
 }
 
@@ -138,7 +138,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 		outcome.Effect, outcome.Reason = LeftAlone, "it "+child.SkipReason()
 		return outcome, nil
 	}
-	if wait, _ := together.RestoreWait(child.App, time.Now()); wait != "" && child.Live == nil {
+	if wait, _ := childplan.RestoreWait(child.App, time.Now()); wait != "" && child.Live == nil {
 		outcome.Effect, outcome.Reason = LeftAlone, "it "+wait
 		planned.Apply = nil // the check across children must not count on the creation
 		return outcome, nil

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
@@ -38,7 +38,7 @@ func TestChildIsReadAgainAfterConcurrentWrite(t *testing.T) {
 					if dryRuns <= tc.writes {
 						version++
 					}
-					read := config.(*wire.Configuration).Object().GetResourceVersion()
+					read := config.(*applybody.Configuration).Object().GetResourceVersion()
 					if read != "" && read != strconv.Itoa(version) {
 						return apierrors.NewConflict(kube.ApplicationResource, "web", nil)
 					}

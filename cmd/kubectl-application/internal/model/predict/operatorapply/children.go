@@ -12,14 +12,14 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/desired/partial"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/controllers/childplan"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 // The plugin predicts each child alone, and then replays the operator's order of writes. Suppose that a spec changes the
@@ -82,7 +82,7 @@ type candidate struct {
 // child. The result of a dry run is used only from the point at which the operator would know it.
 func holdBack(app *v1alpha1.Application, predicted []candidate) error {
 	// known[i] is the operator's view of the child of predicted[i] at this point of its reconcile.
-	known := make([]together.Child, len(predicted))
+	known := make([]childplan.Child, len(predicted))
 	for i := range predicted {
 		known[i] = predicted[i].initialState()
 	}
@@ -96,11 +96,11 @@ func holdBack(app *v1alpha1.Application, predicted []candidate) error {
 		}
 
 		// Each failed dry run can change both the verdict and the dry runs that are still needed.
-		wait, toDryRun, err := together.Check(app, current.row.ID, known)
+		wait, toDryRun, err := childplan.Check(app, current.row.ID, known)
 		for n, later := range predicted {
 			if later.err != nil && slices.Contains(toDryRun, later.row.ID) {
 				revealFailure(n)
-				wait, toDryRun, err = together.Check(app, current.row.ID, known)
+				wait, toDryRun, err = childplan.Check(app, current.row.ID, known)
 			}
 		}
 
@@ -120,12 +120,12 @@ func holdBack(app *v1alpha1.Application, predicted []candidate) error {
 }
 
 // initialState returns the child as the operator knows it before its first write.
-func (c candidate) initialState() together.Child {
+func (c candidate) initialState() childplan.Child {
 	if c.outcome != nil {
 		return c.outcome.planned.Child()
 	}
 	isInvalid := errors.Is(c.err, ownership.ErrInvalid) || errors.As(c.err, new(*partial.InvalidError))
-	return together.Child{Row: c.row, Child: reach.Child{ReadFailed: true}, Invalid: isInvalid}
+	return childplan.Child{Row: c.row, Child: endpoints.Child{ReadFailed: true}, Invalid: isInvalid}
 }
 
 // isInvalid reports whether a dry run failed for a reason that only a change of the spec removes. It is false for the
@@ -149,7 +149,7 @@ func (o *Outcome) isInvalid(err error) bool {
 		return true
 	}
 	apply := o.planned.Apply
-	_, isConflict, _ := plan.ExplainRefusal(apply.Steps[len(apply.Steps)-1], apply.Live, causes, o.Conflicts)
+	_, isConflict, _ := planner.Diagnose(apply.Steps[len(apply.Steps)-1], apply.Live, causes, o.Conflicts)
 	return !isConflict
 }
 
@@ -166,7 +166,7 @@ func FormerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.A
 			return former, err
 		}
 		row := object.Row().Former(live.GetName())
-		planned, err := together.Plan(together.Input{App: stored, Row: row, Live: live})
+		planned, err := childplan.Plan(childplan.Input{App: stored, Row: row, Live: live})
 		if err != nil {
 			return former, err
 		}

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
+	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 )
@@ -24,7 +24,7 @@ import (
 func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, pinned bool) (err error) {
 	child, plan := outcome.Child, outcome.planned.Apply
 	last := plan.Steps[len(plan.Steps)-1]
-	if last.Manager() != record.Operator {
+	if last.Manager() != fieldmanager.Operator {
 		return nil // only the ownership of the replica count changes
 	}
 	// The client decodes the response into config.
@@ -52,13 +52,13 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, pinned bool) 
 		setBlocking(config, child.App, nil)
 	}
 	if !isPatch {
-		err = c.DryRunApply(ctx, wire.NewConfiguration(config, config), record.Operator.Name)
+		err = c.DryRunApply(ctx, applybody.New(config, config), fieldmanager.Operator.Name)
 	} else {
 		patch := client.MergeFrom(child.Live)
 		if pinned {
 			patch = client.MergeFromWithOptions(child.Live, client.MergeFromWithOptimisticLock{})
 		}
-		err = c.DryRunPatch(ctx, config, patch, record.Operator.Name)
+		err = c.DryRunPatch(ctx, config, patch, fieldmanager.Operator.Name)
 	}
 	if err != nil {
 		return explainRejection(child, err)

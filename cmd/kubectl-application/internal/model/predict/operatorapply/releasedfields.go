@@ -8,9 +8,9 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
 
@@ -23,9 +23,9 @@ const isAllocated = "is allocated by the API server"
 func releasedFields(outcome *Outcome, plan *ssa.Plan) ([]ReleasedField, error) {
 	var all []ReleasedField
 	var failure error
-	managed, applied, handedOver := record.Of(plan.Live), record.Of(outcome.Child.Live).Fields(record.Operator), fieldpath.NewSet()
+	managed, applied, handedOver := managedfields.Decodable(plan.Live), managedfields.Decodable(outcome.Child.Live).Fields(fieldmanager.Operator), fieldpath.NewSet()
 	for _, step := range plan.Steps {
-		if step.Manager() == record.Handover {
+		if step.Manager() == fieldmanager.Handover {
 			handedOver = handedOver.Union(step.Fields())
 		}
 	}
@@ -65,15 +65,15 @@ func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfield
 	}
 	if handedOver.Has(path) {
 		if outcome.Child.LiveAt(path) == int64(0) && after != int64(0) {
-			return fmt.Sprintf("starts at the autoscaler's minimum, which %q owns until another manager writes it", record.Handover.Name), nil
+			return fmt.Sprintf("starts at the autoscaler's minimum, which %q owns until another manager writes it", fieldmanager.Handover.Name), nil
 		}
-		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", record.Handover.Name), nil
+		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", fieldmanager.Handover.Name), nil
 	}
 	if !exists {
 		return "is removed", nil
 	}
 	for _, owner := range managed.Owners(path) {
-		if owner.Manager != record.Operator {
+		if owner.Manager != fieldmanager.Operator {
 			return fmt.Sprintf("keeps its value, which %q owns too", owner.Name), nil
 		}
 	}

@@ -17,10 +17,10 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 // SideEffects are the harmful results of a reconcile that a diff does not make obvious.
@@ -97,11 +97,11 @@ func (e *SideEffects) addDeselected(pods, o *Outcome, next *appsv1.Deployment) e
 	if err := errors.Join(beforeErr, afterErr, runningErr); err != nil {
 		return err
 	}
-	if len(after.Spec.Selector) == 0 || reach.Selects(&after.Spec, &next.Spec.Template) {
+	if len(after.Spec.Selector) == 0 || endpoints.Selects(&after.Spec, &next.Spec.Template) {
 		return nil
 	}
 	keepsSelector := before != nil && maps.Equal(before.Spec.Selector, after.Spec.Selector)
-	selectsRunningPods := running != nil && reach.Selects(&after.Spec, &running.Spec.Template)
+	selectsRunningPods := running != nil && endpoints.Selects(&after.Spec, &running.Spec.Template)
 	if keepsSelector && !selectsRunningPods {
 		return nil
 	}

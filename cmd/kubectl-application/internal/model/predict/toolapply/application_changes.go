@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
@@ -17,7 +17,7 @@ import (
 // the operator add to the file's content, because the real apply or the next reconcile adds that again.
 func changedFields(live, applied *unstructured.Unstructured) []fieldpath.Path {
 	marks := deploytools.Unmark(live).Omitted
-	marks = append(marks, record.HelmReleaseAnnotation, deploytools.ArgoCDInstallationID, corev1.LastAppliedConfigAnnotation)
+	marks = append(marks, fieldmanager.HelmReleaseAnnotation, deploytools.ArgoCDInstallationID, corev1.LastAppliedConfigAnnotation)
 	if deploytools.HasArgoCDInstanceLabel(live) {
 		marks = append(marks, v1alpha1.LabelInstance)
 	}

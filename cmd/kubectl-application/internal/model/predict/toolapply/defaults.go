@@ -5,7 +5,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 )
 
 // workloadDefaults are the defaults of StatefulSets and DaemonSets outside the pod template, by field name.
@@ -24,7 +24,7 @@ func IsDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
 	if !isBuiltIn(live) || nameOf(path[:1]) != "spec" {
 		return isSecret(live) && len(path) == 1 && current == "Opaque"
 	}
-	if record.HasDefault(live, path) {
+	if serverdefault.HasDefault(live, path) {
 		return true
 	}
 	known, exists := workloadDefaults[name]

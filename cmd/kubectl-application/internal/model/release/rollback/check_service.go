@@ -13,12 +13,12 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/traffic"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
 var selectorPath = fieldpath.MakePathOrDie("spec", "selector")
@@ -79,7 +79,7 @@ func (p *Plan) checkService() error {
 
 	// No working part is lost, but other parts may miss the restored pods.
 	if !traffic.Selects(service, change.Pods) {
-		if !slices.ContainsFunc(change.Pending, func(pods *corev1.PodTemplateSpec) bool { return reach.Selects(&service.Spec, pods) }) {
+		if !slices.ContainsFunc(change.Pending, func(pods *corev1.PodTemplateSpec) bool { return endpoints.Selects(&service.Spec, pods) }) {
 			p.warnOfUnmatchedSelector(ofSpec, change.Pods) // the Service may be meant for other pods
 			return nil
 		}
@@ -110,7 +110,7 @@ func (p *Plan) refusalFor(service *corev1.Service, loss *traffic.Loss) error {
 
 // warnOfUnmatchedSelector warns if the spec's own selector misses the restored pods. Another manager's selector is no reason to warn.
 func (p *Plan) warnOfUnmatchedSelector(desired *corev1.Service, restored *corev1.PodTemplateSpec) {
-	if len(desired.Spec.Selector) > 0 && !reach.Selects(&desired.Spec, restored) {
+	if len(desired.Spec.Selector) > 0 && !endpoints.Selects(&desired.Spec, restored) {
 		p.warn("%s does not match the pod labels of revision %d, so the Service will not reach the restored pods: "+
 			"apply the file of that release, unless the Service is meant for other pods",
 			p.serviceField(desired, selectorPath).name, p.number)

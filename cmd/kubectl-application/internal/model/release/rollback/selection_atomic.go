@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -144,7 +144,7 @@ func (s *selection) managedValue(path fieldpath.Path, v versions) decision {
 func (s *selection) valueOfEarlierSpec(path fieldpath.Path, v versions) any {
 	if nameOf(path) == "imagePullPolicy" {
 		image, _ := s.ofRevision.at(field(path[:len(path)-1], "image")).(string)
-		if v.ofRevision == string(record.DefaultPullPolicy(image)) {
+		if v.ofRevision == string(serverdefault.PullPolicy(image)) {
 			return nil // the API server sets this default for the revision's image
 		}
 		return v.ofRevision

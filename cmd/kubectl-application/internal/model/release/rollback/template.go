@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 )
 
 var (
@@ -109,8 +109,8 @@ func isDefault(path fieldpath.Path, content any) bool {
 	if content == "" {
 		return slices.Contains([]string{"env.value", "grpc.service", "hostPath.type"}, nameOf(parent)+"."+name)
 	}
-	if name == "imagePullPolicy" || name == "serviceAccount" { // see record.DefaultPullPolicy and templateOf
+	if name == "imagePullPolicy" || name == "serviceAccount" { // see serverdefault.PullPolicy and templateOf
 		return false
 	}
-	return record.IsDefault(path, content)
+	return serverdefault.MayBeDefault(path, content)
 }

@@ -11,11 +11,11 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // A wait can fail for reasons that an earlier revision would not cure. CheckRollback asks these questions in order, and the first

@@ -14,9 +14,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // gracePeriod is how long a missing kind or a rejected route may last. A pipeline often applies a CRD, a Gateway or a

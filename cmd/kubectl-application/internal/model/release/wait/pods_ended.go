@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // oldExit is the age at which the exit of a pod no longer counts against a release whose wait begins.

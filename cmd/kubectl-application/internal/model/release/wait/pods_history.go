@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/health"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // A pod's status does not say how often the pod has stopped serving, so successive reads count its outages. An example:

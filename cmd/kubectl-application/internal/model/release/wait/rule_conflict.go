@@ -9,10 +9,10 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // setConflictAside separates a conflict on another child from the rollout. Such a conflict hides the rollout in the

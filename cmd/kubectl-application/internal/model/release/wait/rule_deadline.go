@@ -8,9 +8,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // defaultProgressDeadline is the API server's default of progressDeadlineSeconds.

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
-	"mycompany.io/application-operator/applyconfigs/podhealth"
+	"mycompany.io/application-operator/controllers/podhealth"
 )
 
 // A Deployment has rolled out as soon as its pods are available, but they may crash a moment later. So the pods of the rollout

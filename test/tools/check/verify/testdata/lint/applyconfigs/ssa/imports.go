@@ -5,5 +5,5 @@ import (
 
 	_ "mycompany.io/application-operator/apis/application/v1alpha1" // want "generic"
 	_ "mycompany.io/application-operator/applyconfigs/desired"      // want "generic"
-	_ "mycompany.io/application-operator/applyconfigs/internal/planner"
+	_ "mycompany.io/application-operator/applyconfigs/ssa/planner"
 )

@@ -7,6 +7,7 @@ import (
 	_ "mycompany.io/application-operator/apis/application/v1alpha1"
 	_ "mycompany.io/application-operator/apis/client" // want "pure"
 	_ "mycompany.io/application-operator/applyconfigs/desired"
-	_ "mycompany.io/application-operator/applyconfigs/internal/planner"
 	_ "mycompany.io/application-operator/applyconfigs/ssa" // want "pure"
+	_ "mycompany.io/application-operator/applyconfigs/ssa/planner"
+	_ "mycompany.io/application-operator/controllers/decode" // want "built on this"
 )

@@ -1,7 +1,7 @@
 package one
 
 import (
-	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/command/two" // want "imports another command"
+	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/command/two" // want "may not import command"
 	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )

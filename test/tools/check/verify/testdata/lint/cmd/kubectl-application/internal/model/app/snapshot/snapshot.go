@@ -5,7 +5,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/cli" // want "imports a higher layer"
+	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/cli" // want "may not import cli"
 )
 
 func remove(ctx context.Context, c client.Client, object client.Object) {

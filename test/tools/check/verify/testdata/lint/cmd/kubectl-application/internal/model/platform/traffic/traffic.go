@@ -1,5 +1,5 @@
 package traffic
 
 import (
-	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec" // want "platform imports no other group"
+	_ "mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec" // want "may not import app"
 )

@@ -1,0 +1,57 @@
+// Package hotfix finds the effects of a hotfix that no conflict shows: the fields that it has added ([Added]), and those that it has
+// removed or holds back ([HeldBack]). The operator's messages and the kubectl plugin name them. The package is pure.
+package hotfix
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Child is a child that the spec asks for.
+type Child struct {
+	// Row is the child's row of desired.Table.
+	Row *desired.Child
+	// Live is the object in the cluster, typed or unstructured, or nil.
+	Live ownership.Object
+	// Desired is the desired state. A live child without it is taken to match the spec.
+	Desired   *ownership.Intent
+	Conflicts []ownership.Conflict
+}
+
+// set is the children of one Application.
+type set []Child
+
+// byID returns the child with an ID, or nil if the caller did not pass that child.
+func (s set) byID(id desired.ID) *Child {
+	if i := slices.IndexFunc(s, func(c Child) bool { return c.Row.ID == id }); i >= 0 {
+		return &s[i]
+	}
+	return nil
+}
+
+// typedVersions returns the live and the desired child as typed objects. A missing child is an empty object.
+func (c *Child) typedVersions() (live, wanted ownership.Object) {
+	live = c.typed(c.Live)
+	if c.Desired == nil {
+		return live, live
+	}
+	return live, c.typed(c.Desired.Object())
+}
+
+func (c *Child) typed(object ownership.Object) ownership.Object {
+	switch object := object.(type) {
+	case nil:
+		return c.Row.Kind.New()
+	case *unstructured.Unstructured:
+		typed := c.Row.Kind.New()
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, typed) // does not fail for a child that could be planned
+		return typed
+	default:
+		return object
+	}
+}

@@ -1,3 +1,0 @@
-// Package pace decides when the operator may work and write: back-off after failures, a budget of writes for each Application, and the turn
-// for large objects.
-package pace

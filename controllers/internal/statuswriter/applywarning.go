@@ -1,0 +1,48 @@
+package statuswriter
+
+import (
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// announceWarnings repeats the API server's warnings about a child, once for each generation. The author of a plain
+// Deployment would see them in kubectl's output.
+func (r *Reporter) announceWarnings(app *v1alpha1.Application, mem *Memory, child *outcome.Result) {
+	if len(child.Warnings) == 0 || mem.warned[child.Kind] == app.Generation {
+		return
+	}
+	// After a restart, only the status tells that this generation has been applied before.
+	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
+	if synced != nil && synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == app.Generation {
+		return
+	}
+	if mem.warned == nil {
+		mem.warned = map[string]int64{}
+	}
+	mem.warned[child.Kind] = app.Generation
+
+	// Each warning gets an equal share of the note, so that a long one hides no other.
+	const separator = "; "
+	start := "The API server warns about " + child.Describe() + ": "
+	end := generationSuffix(app)
+	share := (maxNote-len(start)-len(end))/len(child.Warnings) - len(separator)
+	var warnings []string
+	for _, warning := range child.Warnings {
+		warnings = append(warnings, printable.Line(warning, share))
+	}
+	r.Recorder.Eventf(app, fieldsOf(app, child.Kind, nil), corev1.EventTypeWarning,
+		v1alpha1.ReasonApplyWarning, actionReconcile, "%s", start+strings.Join(warnings, separator)+end)
+}
+
+// generationSuffix returns the ending by which the plugin's wait command finds the Events of a release.
+func generationSuffix(app *v1alpha1.Application) string {
+	return fmt.Sprintf(" (generation %d)", app.Generation)
+}

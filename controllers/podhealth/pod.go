@@ -1,0 +1,84 @@
+package podhealth
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
+)
+
+// ofNode reports a pod that the node lifecycle controller has marked as not ready. That controller changes only the condition
+// Ready, and unlike the kubelet, gives no reason. The finding is not Failing, because the pod is not at fault.
+func ofNode(pod *corev1.Pod) []Finding {
+	ready := conditionOf(pod, corev1.PodReady)
+	if ready.Status != corev1.ConditionFalse || ready.Reason != "" || conditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
+		return nil
+	}
+	node := "their node"
+	if pod.Spec.NodeName != "" {
+		node = "node " + printable.Line(pod.Spec.NodeName, maxName)
+	}
+	return []Finding{{rank: nodeNotReady, Summary: node + " is not ready or has stopped reporting (NodeNotReady). Check it with kubectl describe node"}}
+}
+
+// ofReadinessGates reports the gates whose condition is missing or not True. It waits until the containers are ready and
+// have had time to start, because most gates cannot pass earlier.
+func ofReadinessGates(pod *corev1.Pod, now time.Time) (findings []Finding) {
+	statuses := pod.Status.ContainerStatuses
+	areReady := len(statuses) > 0 && !slices.ContainsFunc(statuses, func(s corev1.ContainerStatus) bool { return !s.Ready })
+	if !areReady && conditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
+		return nil
+	}
+	if slices.ContainsFunc(statuses, func(s corev1.ContainerStatus) bool { return hasJustStarted(s.State.Running, now) }) {
+		return nil
+	}
+	for _, gate := range pod.Spec.ReadinessGates {
+		if c := conditionOf(pod, gate.ConditionType); c.Status != corev1.ConditionTrue {
+			findings = append(findings, Finding{
+				Message: c.Message, Failing: true, rank: gated,
+				Summary: fmt.Sprintf("readiness gate %s has not passed (ReadinessGatesNotReady). Check the controller that sets this pod condition",
+					printable.Line(string(gate.ConditionType), maxName)),
+			})
+		}
+	}
+	return findings
+}
+
+// explainEnd explains a pod that its node has evicted, rejected or shut down. Such a pod can stay for weeks, so only a
+// recent one counts as a cause.
+func explainEnd(pod *corev1.Pod, now time.Time) (rank, string) {
+	switch at := lastChange(pod); {
+	case !at.IsZero() && now.Sub(at) > recent:
+		return none, ""
+	case pod.Status.Reason == "Evicted":
+		return ended, "a pod was evicted from its node (Evicted). Check its requests and limits for memory and ephemeral storage, and the node"
+	}
+	return ended, fmt.Sprintf("a pod was rejected or stopped by its node (%s). Check the node", printable.Line(pod.Status.Reason, maxName))
+}
+
+// lastChange returns the latest time in a pod's status, or else the time of its creation.
+func lastChange(pod *corev1.Pod) time.Time {
+	times := []time.Time{pod.CreationTimestamp.Time}
+	for _, c := range pod.Status.Conditions {
+		times = append(times, c.LastTransitionTime.Time)
+	}
+	for i := range pod.Status.ContainerStatuses {
+		if exit := pod.Status.ContainerStatuses[i].State.Terminated; exit != nil {
+			times = append(times, exit.FinishedAt.Time)
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare)
+}
+
+// conditionOf returns a condition of a pod, or the zero value if it is missing.
+func conditionOf(pod *corev1.Pod, conditionType corev1.PodConditionType) corev1.PodCondition {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == conditionType {
+			return c
+		}
+	}
+	return corev1.PodCondition{}
+}

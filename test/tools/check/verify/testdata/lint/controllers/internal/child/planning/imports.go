@@ -1,5 +1,0 @@
-package planning
-
-import (
-	_ "mycompany.io/application-operator/controllers/internal/child/object" // want "sends no request"
-)
