@@ -86,3 +86,14 @@ func LeavesWithin(fields *fieldpath.Set, part fieldpath.Path) (leaves []fieldpat
 	fields.Leaves().Iterate(func(path fieldpath.Path) { leaves = append(leaves, append(part.Copy(), path...)) })
 	return leaves
 }
+
+// Select returns the members of a set for which keep returns true. keep must not retain the path, whose array is reused.
+func Select(fields *fieldpath.Set, keep func(fieldpath.Path) bool) *fieldpath.Set {
+	selected := fieldpath.NewSet()
+	fields.Iterate(func(path fieldpath.Path) {
+		if keep(path) {
+			selected.Insert(path)
+		}
+	})
+	return selected
+}

@@ -37,7 +37,7 @@ func (i *Intent) YieldDefaults(live Object) (*Intent, error) {
 	if i.defaults == nil || isNil(live) {
 		return i, nil
 	}
-	owned, ofPods := i.defaults, within(i.defaults, podLabels)
+	owned, ofPods := i.defaults, Within(i.defaults, podLabels)
 	if managed := managedfields.Recorded(live); len(managed) > 0 { // otherwise before-first-apply will own every field
 		owned, ofPods = owned.Intersection(managed.OtherFields(i.manager)), ofPods.Difference(managed.Fields(i.manager))
 	}
@@ -48,16 +48,13 @@ func (i *Intent) YieldDefaults(live Object) (*Intent, error) {
 	if err != nil {
 		return nil, err
 	}
-	yielded := fieldpath.NewSet()
-	owned.Union(ofPods).Iterate(func(path fieldpath.Path) {
+	yielded := managedfields.Select(owned.Union(ofPods), func(path fieldpath.Path) bool {
 		desired, _ := i.Value(path)
 		current, exists := liveValue(path)
 		if current == desired {
-			return
+			return false
 		}
-		if exists || ofPods.Has(path) {
-			yielded.Insert(path.Copy())
-		}
+		return exists || ofPods.Has(path)
 	})
 	return i.WithoutFields(yielded)
 }

@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
@@ -45,4 +46,28 @@ func (k kind) ref() smdschema.TypeRef { return k.empty.TypeRef() }
 // unless the options allow it.
 func (k kind) typed(content value.Value, options ...typed.ValidationOptions) (*typed.TypedValue, error) {
 	return typed.AsTyped(content, k.schema(), k.ref(), options...)
+}
+
+// TypeAt returns the type of the field at a path. The result is empty if the schema has no such field.
+func (i *Intent) TypeAt(path fieldpath.Path) smdschema.Atom {
+	atom, _ := i.kind.schema().Resolve(i.kind.ref())
+	for _, element := range path {
+		var next smdschema.TypeRef
+		switch {
+		case element.FieldName != nil && atom.Map != nil:
+			next = FieldType(atom.Map, *element.FieldName)
+		case atom.List != nil:
+			next = atom.List.ElementType
+		}
+		atom, _ = i.kind.schema().Resolve(next)
+	}
+	return atom
+}
+
+// FieldType returns the type of a field of a struct, or of an entry of a map.
+func FieldType(t *smdschema.Map, name string) smdschema.TypeRef {
+	if field, declared := t.FindField(name); declared {
+		return field.Type
+	}
+	return t.ElementType
 }

@@ -11,6 +11,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
 // A manager has applied an empty value, and the live object does not show it. Either the value was omitted when the object
@@ -76,17 +78,13 @@ func (i *Intent) omitted(candidates *fieldpath.Set, live Object, typedLive, merg
 // droppedStrings returns the empty fields that are desired as "" and that the live object lacks. It returns none after
 // AfterNulls, because the manager may then have applied a null instead.
 func (i *Intent) droppedStrings(empty *fieldpath.Set, typedLive *typed.TypedValue) *fieldpath.Set {
-	dropped := fieldpath.NewSet()
 	if i.kind.afterNulls || empty.Empty() {
-		return dropped
+		return fieldpath.NewSet()
 	}
 	liveContent := typedLive.AsValue().Unstructured()
-	empty.Iterate(func(path fieldpath.Path) {
-		if ValueAt(i.content(), path) == "" && !hasField(liveContent, path) {
-			dropped.Insert(path.Copy())
-		}
+	return managedfields.Select(empty, func(path fieldpath.Path) bool {
+		return ValueAt(i.content(), path) == "" && !hasField(liveContent, path)
 	})
-	return dropped
 }
 
 // addsEmptyStruct reports whether the apply adds a struct that has only empty values. For example,
@@ -146,11 +144,5 @@ func (i *Intent) emptyLists(paths *fieldpath.Set) *fieldpath.Set {
 
 // fieldsWith returns the paths for whose desired value matches returns true.
 func (i *Intent) fieldsWith(paths *fieldpath.Set, matches func(desired any) bool) *fieldpath.Set {
-	found := fieldpath.NewSet()
-	paths.Iterate(func(path fieldpath.Path) {
-		if matches(ValueAt(i.content(), path)) {
-			found.Insert(path.Copy())
-		}
-	})
-	return found
+	return managedfields.Select(paths, func(path fieldpath.Path) bool { return matches(ValueAt(i.content(), path)) })
 }

@@ -20,7 +20,7 @@ func (i *Intent) WithLive(live Object, fields *fieldpath.Set) (*Intent, error) {
 	if err != nil {
 		return nil, err
 	}
-	existing := object.ExtractItems(within(all, fields).Difference(unownedFields), typed.WithAppendKeyFields())
+	existing := object.ExtractItems(Within(all, fields).Difference(unownedFields), typed.WithAppendKeyFields())
 	config, err := i.config.Merge(existing)
 	if err != nil {
 		return nil, fmt.Errorf("merging %s: %w", i.kind.gvk.Kind, err)

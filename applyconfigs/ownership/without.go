@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
@@ -44,7 +45,7 @@ func (i *Intent) WithoutFields(fields *fieldpath.Set) (*Intent, error) {
 		return nil, fmt.Errorf("fields of %s: %w", i.kind.gvk.Kind, err)
 	}
 	config := i.config
-	remove := withoutKeyFields(within(before, fields)).Difference(unownedFields)
+	remove := WithoutKeys(Within(before, fields)).Difference(unownedFields)
 	if remove.Empty() {
 		return i, nil
 	}
@@ -102,28 +103,21 @@ func containsEmpty(v any) bool {
 	}
 }
 
-// within returns the paths in all that equal one of the roots or lie below one.
-func within(all, roots *fieldpath.Set) *fieldpath.Set {
-	selected := fieldpath.NewSet()
-	all.Iterate(func(path fieldpath.Path) {
+// Within returns the paths in all that equal one of the roots or lie below one.
+func Within(all, roots *fieldpath.Set) *fieldpath.Set {
+	return managedfields.Select(all, func(path fieldpath.Path) bool {
 		for n := range path {
 			if roots.Has(path[:n+1]) {
-				selected.Insert(path.Copy())
-				return
+				return true
 			}
 		}
+		return false
 	})
-	return selected
 }
 
-func withoutKeyFields(fields *fieldpath.Set) *fieldpath.Set {
-	rest := fieldpath.NewSet()
-	fields.Iterate(func(path fieldpath.Path) {
-		if !IsKey(path) {
-			rest.Insert(path.Copy())
-		}
-	})
-	return rest
+// WithoutKeys returns the fields that are not keys of list items.
+func WithoutKeys(fields *fieldpath.Set) *fieldpath.Set {
+	return managedfields.Select(fields, func(path fieldpath.Path) bool { return !IsKey(path) })
 }
 
 // IsKey reports whether a path names a key field of a list item. Every applier of a field in an item also owns the
@@ -136,10 +130,5 @@ func IsKey(path fieldpath.Path) bool {
 	if item.Key == nil || field.FieldName == nil {
 		return false
 	}
-	for _, key := range *item.Key {
-		if key.Name == *field.FieldName {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(*item.Key, func(key value.Field) bool { return key.Name == *field.FieldName })
 }

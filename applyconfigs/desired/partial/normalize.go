@@ -79,7 +79,7 @@ func (n normalizer) fields(v, stored, storedWithoutEmpties map[string]any, t *sm
 			continue
 		}
 		if !ownership.IsEmpty(child) || distinguishesEmpty(stored, storedWithoutEmpties, name) || keepsEmptyValue(ref, v, name) {
-			normal[name] = n.value(child, stored[name], storedWithoutEmpties[name], fieldType(t, name))
+			normal[name] = n.value(child, stored[name], storedWithoutEmpties[name], ownership.FieldType(t, name))
 		}
 	}
 	return normal
@@ -122,11 +122,4 @@ func (n normalizer) item(v, stored, storedWithoutEmpties any, t *smdschema.List)
 		}
 	}
 	return fields
-}
-
-func fieldType(t *smdschema.Map, name string) smdschema.TypeRef {
-	if field, declared := t.FindField(name); declared {
-		return field.Type
-	}
-	return t.ElementType
 }

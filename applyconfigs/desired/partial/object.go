@@ -139,13 +139,7 @@ func (o *Object) Overlap(base any) (*fieldpath.Set, error) {
 	if err != nil {
 		return nil, fmt.Errorf("fields of the apply configuration: %w", err)
 	}
-	both := fieldpath.NewSet()
-	fields.Leaves().Intersection(o.fields).Iterate(func(path fieldpath.Path) {
-		if !ownership.IsKey(path) {
-			both.Insert(path.Copy())
-		}
-	})
-	return both, nil
+	return ownership.WithoutKeys(fields.Leaves().Intersection(o.fields)), nil
 }
 
 func (o *Object) typed(config any) (*typed.TypedValue, error) {

@@ -65,22 +65,7 @@ func (s *liveState) emptyingSteps(plan *Plan) ([]*ownership.Intent, error) {
 
 // isStruct reports whether a field is a struct whose fields are owned one by one. In a map such as limits, a null becomes a zero.
 func (s *liveState) isStruct(path fieldpath.Path) bool {
-	empty, err := ownership.Empty(s.types, s.intent.GroupVersionKind())
-	if err != nil {
-		return false // unreachable, because the intent has this schema
-	}
-	atom, _ := empty.Schema().Resolve(empty.TypeRef())
-	for _, element := range path {
-		var ref smdschema.TypeRef
-		switch {
-		case element.FieldName != nil && atom.Map != nil:
-			field, _ := atom.Map.FindField(*element.FieldName)
-			ref = field.Type
-		case element.FieldName == nil && atom.List != nil:
-			ref = atom.List.ElementType
-		}
-		atom, _ = empty.Schema().Resolve(ref)
-	}
+	atom := s.intent.TypeAt(path)
 	return atom.Map != nil && len(atom.Map.Fields) > 0 && atom.Map.ElementRelationship != smdschema.Atomic
 }
 

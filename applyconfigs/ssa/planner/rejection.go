@@ -168,13 +168,7 @@ func refusedExclusion(desired []fieldpath.Path, obstacle fieldpath.Path, conflic
 // onlyValuesIn reduces each entry to those of its leaves that are among the given fields, and are not list keys.
 func onlyValuesIn(entries managedfields.Entries, fields *fieldpath.Set) (reduced managedfields.Entries) {
 	for _, entry := range entries {
-		values := fieldpath.NewSet()
-		for path := range entry.Fields.Leaves().Intersection(fields).All() {
-			if !ownership.IsKey(path) {
-				values.Insert(path)
-			}
-		}
-		entry.Fields = values
+		entry.Fields = ownership.WithoutKeys(entry.Fields.Leaves().Intersection(fields))
 		reduced = append(reduced, entry)
 	}
 	return reduced
@@ -190,13 +184,9 @@ var alwaysDefaulted = fieldpath.NewSet(
 // progressDeadlineSeconds: 600 without having set it, so a desired minReadySeconds: 700 is not its fault. A yielded field
 // is not blameless, because its owner has kept the desired value out.
 func blamelessDefaults(merged *ownership.Merged, yielded []ownership.Conflict) *fieldpath.Set {
-	blameless := fieldpath.NewSet()
 	values := serverdefault.Object{Kind: serverdefault.Deployment, ValueAt: merged.Value}
-	for path := range alwaysDefaulted.All() {
+	return managedfields.Select(alwaysDefaulted, func(path fieldpath.Path) bool {
 		isYielded := slices.ContainsFunc(yielded, func(c ownership.Conflict) bool { return c.Path.Equals(path) })
-		if values.HasDefault(path) && !isYielded {
-			blameless.Insert(path.Copy())
-		}
-	}
-	return blameless
+		return values.HasDefault(path) && !isYielded
+	})
 }

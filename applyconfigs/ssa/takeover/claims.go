@@ -71,7 +71,7 @@ func releasableClaims(
 ) managedfields.Entries {
 	var claims managedfields.Entries
 	for _, entry := range candidates {
-		matching := matchingLeaves(entry.Fields, matches)
+		matching := managedfields.Select(entry.Fields.Leaves(), matches)
 		kept := leavesToKeep(entry.Fields, matching, desired, values)
 		entry.Fields = withoutKept(entry.Fields, kept)
 		if !entry.Fields.Empty() {
@@ -79,17 +79,6 @@ func releasableClaims(
 		}
 	}
 	return claims
-}
-
-// matchingLeaves returns the owned leaf fields for which matches returns true.
-func matchingLeaves(owned *fieldpath.Set, matches func(fieldpath.Path) bool) *fieldpath.Set {
-	matching := fieldpath.NewSet()
-	for path := range owned.Leaves().All() {
-		if matches(path) {
-			matching.Insert(path.Copy())
-		}
-	}
-	return matching
 }
 
 // keptLeaves are the values on which a manager keeps its claim.
@@ -129,17 +118,13 @@ func leavesToKeep(owned, matching, desired *fieldpath.Set, values serverdefault.
 // withoutKept returns the owned fields whose claims end. It omits the kept values, and the structs, list items and keys
 // around those in kept.withParents.
 func withoutKept(owned *fieldpath.Set, kept keptLeaves) *fieldpath.Set {
-	ending := fieldpath.NewSet()
-	for path := range owned.Difference(kept.alone).All() {
+	return managedfields.Select(owned.Difference(kept.alone), func(path fieldpath.Path) bool {
 		part := path
 		if ownership.IsKey(path) {
 			part = path[:len(path)-1] // the claim on a key lasts as long as that on its item
 		}
-		if !managedfields.Holds(kept.withParents, part) {
-			ending.Insert(path.Copy())
-		}
-	}
-	return ending
+		return !managedfields.Holds(kept.withParents, part)
+	})
 }
 
 // isDefaultInPart reports whether a field has a default that belongs to the fields beside it. A default at the top of a

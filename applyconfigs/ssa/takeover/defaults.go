@@ -41,14 +41,11 @@ func DropDefaults(
 	if err != nil {
 		return nil, err
 	}
-	conflicting := fieldpath.NewSet()
+	conflicting := managedfields.Select(defaults, func(path fieldpath.Path) bool {
+		return managedfields.Holds(plan.Difference.Changed, path) // at another API version, a claim on a struct can cover its values
+	})
 	for _, conflict := range plan.Conflicts {
 		conflicting.Insert(conflict.Path)
-	}
-	for path := range defaults.All() {
-		if managedfields.Holds(plan.Difference.Changed, path) { // at another API version, a claim on a struct can cover its values
-			conflicting.Insert(path.Copy())
-		}
 	}
 	defaults = defaults.RecursiveDifference(conflicting)
 
@@ -77,8 +74,7 @@ func omittedDefaults(intent *ownership.Intent, live ownership.Object, claimed *f
 		return nil, err
 	}
 
-	defaults := fieldpath.NewSet()
-	for path := range omitted.All() {
+	return managedfields.Select(omitted, func(path fieldpath.Path) bool {
 		// The API server gives each container empty resources. Another empty struct can be a choice, such as emptyDir.
 		_, isStruct := values.ValueAt(path).(map[string]any)
 		mayBeChoice := isStruct && !path[len(path)-1].Equals(fieldpath.FieldNameElement("resources"))
@@ -86,24 +82,15 @@ func omittedDefaults(intent *ownership.Intent, live ownership.Object, claimed *f
 
 		// A manager that has added a struct still owns it after a second command has taken all its fields.
 		isDesiredStruct := managedfields.Holds(intent.Fields(), path)
-		if isDefault || isDesiredStruct {
-			defaults.Insert(path.Copy())
-		}
-	}
-	return defaults, nil
+		return isDefault || isDesiredStruct
+	}), nil
 }
 
 // withEmptiedParents returns the owned fields that are released, and the owned structs that contain no other owned field.
 // A list item stays with the owner of its key.
 func withEmptiedParents(owned, released *fieldpath.Set) *fieldpath.Set {
 	kept := owned.Leaves().Difference(released)
-	result := fieldpath.NewSet()
-	for path := range owned.All() {
-		if !managedfields.Holds(kept, path) {
-			result.Insert(path.Copy())
-		}
-	}
-	return result
+	return managedfields.Select(owned, func(path fieldpath.Path) bool { return !managedfields.Holds(kept, path) })
 }
 
 func liveValues(intent *ownership.Intent, live ownership.Object) (serverdefault.Object, error) {

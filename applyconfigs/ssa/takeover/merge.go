@@ -55,15 +55,11 @@ func releasePullPolicies(entry *metav1.ManagedFieldsEntry) error {
 		entry.FieldsV1 = metav1.NewFieldsV1("{}") // csaupgrade needs a field set
 		return nil
 	}
-	fields, policies := fieldpath.NewSet(), fieldpath.NewSet()
+	fields := fieldpath.NewSet()
 	if err := fields.FromJSON(entry.FieldsV1.GetRawReader()); err != nil {
 		return err
 	}
-	fields.Iterate(func(path fieldpath.Path) {
-		if isPullPolicy(path) {
-			policies.Insert(path.Copy())
-		}
-	})
+	policies := managedfields.Select(fields, isPullPolicy)
 	if policies.Empty() {
 		return nil
 	}

@@ -15,7 +15,7 @@ import (
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
-	"sigs.k8s.io/structured-merge-diff/v6/typed"
+	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -65,10 +65,6 @@ func Resolve(intent *ownership.Intent, marked []fieldpath.Path) ([]fieldpath.Pat
 func Substitute(
 	types apimanagedfields.TypeConverter, intent *ownership.Intent, paths []fieldpath.Path, live ownership.Object, formers []string,
 ) (*ownership.Intent, error) {
-	kind, err := ownership.Empty(types, intent.GroupVersionKind())
-	if err != nil {
-		return nil, err
-	}
 	if err := checkDataIsShown(intent, live, paths); err != nil {
 		return nil, err
 	}
@@ -86,11 +82,11 @@ func Substitute(
 		if err != nil {
 			return nil, err
 		}
-		takenFromLive = leavesWithin(intent.Fields().Union(ownedByApplier), paths)
+		takenFromLive = ownership.Within(intent.Fields().Union(ownedByApplier).Leaves(), marked)
 	}
 
 	// A desired field without a live value must not change a part that exists.
-	missing := classifyMissing(intent.Fields(), liveFields, owners.AllFields(), partsOf(kind, intent, paths))
+	missing := classifyMissing(intent.Fields(), liveFields, owners.AllFields(), partsOf(intent, paths))
 	intent, err = withZeros(types, intent, missing.ownedButEmpty)
 	if err != nil {
 		return nil, err
@@ -222,19 +218,11 @@ func liveFieldsWithin(types apimanagedfields.TypeConverter, intent *ownership.In
 	return extract.Fields(), nil
 }
 
-func leavesWithin(fields *fieldpath.Set, paths []fieldpath.Path) *fieldpath.Set {
-	var leaves []fieldpath.Path
-	for _, path := range paths {
-		leaves = append(leaves, managedfields.LeavesWithin(fields, path)...)
-	}
-	return fieldpath.NewSet(leaves...)
-}
-
 // partsOf returns the parts that are each either created or kept: the desired keys of a marked map, and every other path itself. The fields
 // of a struct are not independent, for example the value and valueFrom of a variable.
-func partsOf(kind *typed.TypedValue, intent *ownership.Intent, paths []fieldpath.Path) (parts []fieldpath.Path) {
+func partsOf(intent *ownership.Intent, paths []fieldpath.Path) (parts []fieldpath.Path) {
 	for _, path := range paths {
-		if !isMap(kind, path) {
+		if !isMap(intent.TypeAt(path)) {
 			parts = append(parts, path)
 			continue
 		}
@@ -252,23 +240,8 @@ func partsOf(kind *typed.TypedValue, intent *ownership.Intent, paths []fieldpath
 	return parts
 }
 
-// isMap reports whether the schema has a map with arbitrary keys at a path.
-func isMap(kind *typed.TypedValue, path fieldpath.Path) bool {
-	atom, _ := kind.Schema().Resolve(kind.TypeRef())
-	for _, element := range path {
-		switch {
-		case element.FieldName != nil && atom.Map != nil:
-			next := atom.Map.ElementType
-			if field, declared := atom.Map.FindField(*element.FieldName); declared {
-				next = field.Type
-			}
-			atom, _ = kind.Schema().Resolve(next)
-		case atom.List != nil:
-			atom, _ = kind.Schema().Resolve(atom.List.ElementType)
-		default:
-			return false
-		}
-	}
+// isMap reports whether a type is a map with arbitrary keys.
+func isMap(atom smdschema.Atom) bool {
 	return atom.Map != nil && len(atom.Map.Fields) == 0
 }
 
