@@ -26,7 +26,7 @@ type partialField struct {
 	// needs is the field of the spec that must be set for the child to exist.
 	needs string
 	// ignored reports the fields of the merged child that the API server would silently ignore.
-	ignored func(child map[string]any) []partial.Problem
+	ignored func(child map[string]any, problems *partial.InvalidError)
 }
 
 // The fields of the spec that hold partial objects.
@@ -100,11 +100,9 @@ func (f *partialField) merge(types apimanagedfields.TypeConverter, app *v1alpha1
 	}
 
 	// Reject the fields that are reserved, that a short field sets too, or that would have no effect.
-	problems.Join(f.checkReserved(app, object))
-	problems.Join(f.checkOverlap(app, overlap))
-	for _, problem := range f.ignored(child.Object) {
-		problems.Add(problem)
-	}
+	f.checkReserved(app, object, problems)
+	f.checkOverlap(app, overlap, problems)
+	f.ignored(child.Object, problems)
 	return child, object.Fields(), problems.OrNil()
 }
 
@@ -126,21 +124,20 @@ func suggestShortFields(invalid *partial.InvalidError) {
 
 // ignoredDeploymentFields reports the deprecated field serviceAccount if it differs from serviceAccountName, which takes
 // precedence.
-func ignoredDeploymentFields(deployment map[string]any) []partial.Problem {
+func ignoredDeploymentFields(deployment map[string]any, problems *partial.InvalidError) {
 	name := ownership.ValueAt(deployment, fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName"))
 	old := fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
 	if value := ownership.ValueAt(deployment, old); name == nil || value == nil || value == name {
-		return nil
+		return
 	}
-	return []partial.Problem{{
+	problems.Add(partial.Problem{
 		Path:    deploymentField + old.String(),
 		Message: "it is a deprecated alias of serviceAccountName, which has a different value and takes precedence: remove it",
-	}}
+	})
 }
 
 // checkReserved reports the reserved fields that the partial object sets.
-func (f *partialField) checkReserved(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
-	problems := &partial.InvalidError{}
+func (f *partialField) checkReserved(app *v1alpha1.Application, object *partial.Object, problems *partial.InvalidError) {
 	for _, r := range reservedFields(app, f.kind.Kind) {
 		if !managedfields.Holds(object.Fields(), r.path) {
 			continue
@@ -150,13 +147,11 @@ func (f *partialField) checkReserved(app *v1alpha1.Application, object *partial.
 			problems.Add(partial.Problem{Path: f.field + r.path.String(), Message: r.message})
 		}
 	}
-	return problems
 }
 
 // checkOverlap reports the fields that both the partial object and a short field set. They are rejected so that users
 // need not remember a precedence rule. The operator's own defaults may be overridden.
-func (f *partialField) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
-	problems := &partial.InvalidError{}
+func (f *partialField) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set, problems *partial.InvalidError) {
 	defaults, _ := operatorDefaults(app, f.kind.Kind)
 	sources := SourcesOf(app)
 	fields.Iterate(func(path fieldpath.Path) {
@@ -179,5 +174,4 @@ func (f *partialField) checkOverlap(app *v1alpha1.Application, fields *fieldpath
 			})
 		}
 	})
-	return problems
 }

@@ -12,14 +12,14 @@ import (
 // ignoredServiceFields reports the fields that do not suit the type or the session affinity of a Service. The API
 // server would accept a change of the type, drop these fields along with the load balancer, and reject them only in the
 // next apply.
-func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
+func ignoredServiceFields(content map[string]any, problems *partial.InvalidError) {
 	service := &corev1.Service{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, service); err != nil {
-		return nil // the API server names the field
+		return // the API server names the field
 	}
 	check := func(unsuited bool, field, needs string) {
 		if unsuited {
-			problems = append(problems, partial.Problem{
+			problems.Add(partial.Problem{
 				Path: serviceField + ".spec." + field, Message: "it has an effect only with " + needs + ": set that as well, or remove it",
 			})
 		}
@@ -38,5 +38,4 @@ func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
 	for _, port := range spec.Ports {
 		check(port.NodePort != 0 && isInternal, fmt.Sprintf("ports[port=%d].nodePort", port.Port), nodePorts)
 	}
-	return problems
 }

@@ -96,7 +96,7 @@ func (v shortFieldValues) parse(types apimanagedfields.TypeConverter, app *v1alp
 	stated := fieldpath.NewSet()
 	if object != nil {
 		stated = object.Fields()
-		problems.Join(child.partial.checkReserved(app, object))
+		child.partial.checkReserved(app, object, problems)
 	}
 	for i := range problems.Problems {
 		problems.Problems[i].Path = shortSpelling(app, child, problems.Problems[i].Path)
@@ -141,28 +141,26 @@ func shortSpelling(app *v1alpha1.Application, child *Child, long string) string 
 // dropNullQuantities removes the resources of containers and volumes whose quantity is null, which would be encoded as "0".
 func dropNullQuantities(spec *v1alpha1.ApplicationSpec) {
 	if resources := spec.Resources; resources != nil {
-		resources.Limits = withoutNulls(resources.Limits)
-		resources.Requests = withoutNulls(resources.Requests)
+		dropNulls(resources.Limits, resources.Requests)
 	}
 	for i := range spec.InitContainers {
 		if resources := spec.InitContainers[i].Resources; resources != nil {
-			resources.Limits = withoutNulls(resources.Limits)
-			resources.Requests = withoutNulls(resources.Requests)
+			dropNulls(resources.Limits, resources.Requests)
 		}
 	}
 	for i := range spec.Volumes {
 		if ephemeral := spec.Volumes[i].Ephemeral; ephemeral != nil && ephemeral.VolumeClaimTemplate != nil {
 			resources := &ephemeral.VolumeClaimTemplate.Spec.Resources
-			resources.Limits = withoutNulls(resources.Limits)
-			resources.Requests = withoutNulls(resources.Requests)
+			dropNulls(resources.Limits, resources.Requests)
 		}
 	}
 }
 
-// withoutNulls returns a copy of list without the resources whose quantity is null. A null decodes to the zero
-// Quantity, whereas "0" does not.
-func withoutNulls(list corev1.ResourceList) corev1.ResourceList {
-	rest := list.DeepCopy()
-	maps.DeleteFunc(rest, func(_ corev1.ResourceName, q resource.Quantity) bool { return q == resource.Quantity{} })
-	return rest
+func dropNulls(lists ...corev1.ResourceList) {
+	for _, list := range lists {
+		maps.DeleteFunc(list, func(_ corev1.ResourceName, q resource.Quantity) bool { return isNull(q) })
+	}
 }
+
+// isNull reports whether a quantity is null or absent. A null decodes to the zero Quantity, whereas "0" does not.
+func isNull(q resource.Quantity) bool { return q == resource.Quantity{} }

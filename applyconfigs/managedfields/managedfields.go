@@ -27,30 +27,13 @@ type Entry struct {
 // Entries are the decoded entries of one object, sorted by manager and then by API version.
 type Entries []Entry
 
-// EntryError reports an entry of managedFields that cannot be decoded.
-type EntryError struct {
-	// Index is the entry's position in the list that was passed to Parse.
-	Index int
-	// Manager and APIVersion identify the entry.
-	Manager    Manager
-	APIVersion string
-	// Err is the cause.
-	Err error
-}
-
-func (e *EntryError) Error() string {
-	return fmt.Sprintf("managedFields[%d] of manager %s at %q: %v", e.Index, e.Manager, e.APIVersion, e.Err)
-}
-
-func (e *EntryError) Unwrap() error { return e.Err }
-
 // Parse decodes managedFields, as the API server does before each write.
 //
 // If several entries have the same identity, only the last one is kept, because the API server drops the others at the
 // next write. Such duplicates do occur: writing an unchanged replica count through the scale subresource splits the
 // entry of the manager that owns the count.
 //
-// An entry that the API server could not decode either is skipped and reported as an *EntryError. All other entries are
+// An entry that the API server could not decode either is skipped and reported in the error. All other entries are
 // still returned.
 func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	var (
@@ -61,7 +44,7 @@ func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	for i := range entries {
 		entry, err := parseEntry(&entries[i])
 		if err != nil {
-			errs = append(errs, &EntryError{Index: i, Manager: entry.Manager, APIVersion: entry.APIVersion, Err: err})
+			errs = append(errs, fmt.Errorf("managedFields[%d] of manager %s at %q: %w", i, entry.Manager, entry.APIVersion, err))
 			continue
 		}
 		if n, ok := indexes[entry.identity()]; ok {

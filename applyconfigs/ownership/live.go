@@ -75,10 +75,7 @@ func (k kind) liveValue(obj Object) (value.Value, error) {
 	// A shallow copy is enough: type and metadata are part of the struct itself.
 	shallow := reflect.New(v.Elem().Type())
 	shallow.Elem().Set(v.Elem())
-	object, ok := reflect.TypeAssert[Object](shallow)
-	if !ok {
-		return nil, fmt.Errorf("%T is not an API object", obj)
-	}
+	object, _ := reflect.TypeAssert[Object](shallow) // it has the type of obj
 	object.SetManagedFields(nil)
 	object.GetObjectKind().SetGroupVersionKind(k.gvk)
 	return value.NewValueReflect(object)

@@ -73,17 +73,13 @@ func splitErrorPath(errorPath string) (parts []string) {
 
 // itemOf returns the path element that selects an item of the list, and false if there is none.
 func (m *Merged) itemOf(list fieldpath.Path, item any) (fieldpath.PathElement, bool) {
-	var found *fieldpath.PathElement
 	items := []any{item}
-	managedfields.Inside(m.fields, list).Members.Iterate(func(element fieldpath.PathElement) {
-		if found == nil && IndexOf(items, element) == 0 {
-			found = &element
+	for element := range managedfields.Inside(m.fields, list).Members.All() {
+		if IndexOf(items, element) == 0 {
+			return element, true
 		}
-	})
-	if found == nil {
-		return fieldpath.PathElement{}, false
 	}
-	return *found, true
+	return fieldpath.PathElement{}, false
 }
 
 // isAtomic reports whether content is a non-empty list or map that is owned as a single field.

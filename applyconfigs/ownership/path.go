@@ -147,10 +147,7 @@ func (p *pathParser) scalar(isText bool) (value.Value, error) {
 		if err != nil {
 			return nil, fmt.Errorf("unterminated string at %q", p.rest)
 		}
-		text, err := strconv.Unquote(quoted)
-		if err != nil {
-			return nil, fmt.Errorf("invalid string %s: %w", quoted, err)
-		}
+		text, _ := strconv.Unquote(quoted) // QuotedPrefix has validated it
 		p.rest = p.rest[len(quoted):]
 		if p.rest != "" && p.rest[0] != ',' && p.rest[0] != ']' {
 			return nil, fmt.Errorf("expected , or ] at %q", p.rest)

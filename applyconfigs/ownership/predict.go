@@ -45,17 +45,13 @@ func (i *Intent) Owners(live Object) (managedfields.Entries, error) {
 // merge runs the API server's merge code. It returns the owners before the apply, and either the merged object or the
 // conflicts.
 func (i *Intent) merge(live Object) (*typed.TypedValue, managedfields.Entries, []Conflict, error) {
-	object, err := i.kind.live(live)
+	object, existing, err := i.kind.liveFields(live)
 	if err != nil {
 		return nil, nil, nil, err
 	}
 	owners, err := i.ownersForApply(live, object)
 	if err != nil {
 		return nil, nil, nil, err
-	}
-	existing, err := object.ToFieldSet()
-	if err != nil {
-		return nil, nil, nil, fmt.Errorf("fields of live %s: %w", i.kind.gvk.Kind, err)
 	}
 	existing = existing.Union(i.fields)
 	managers := fieldpath.ManagedFields{}
@@ -67,8 +63,7 @@ func (i *Intent) merge(live Object) (*typed.TypedValue, managedfields.Entries, [
 	var found merge.Conflicts
 	switch {
 	case errors.As(err, &found):
-		conflicts, err := i.conflicts(found, owners)
-		return nil, owners, conflicts, err
+		return nil, owners, conflictsOf(found, owners), nil
 	case err != nil:
 		return nil, nil, nil, fmt.Errorf("merging %s: %w", i.kind.gvk.Kind, err)
 	case merged == nil:
@@ -103,17 +98,14 @@ func pruneNonexistent(recorded, existing *fieldpath.Set) *fieldpath.Set {
 	return kept
 }
 
-// conflicts converts the conflicts of the merge code, which names each manager by its index in owners.
-func (i *Intent) conflicts(found merge.Conflicts, owners managedfields.Entries) ([]Conflict, error) {
+// conflictsOf converts the conflicts of the merge code, which names each manager by its index in owners.
+func conflictsOf(found merge.Conflicts, owners managedfields.Entries) []Conflict {
 	conflicts := make([]Conflict, 0, len(found))
 	for _, conflict := range found {
-		n, err := strconv.Atoi(conflict.Manager)
-		if err != nil {
-			return nil, fmt.Errorf("conflict with unknown manager %q", conflict.Manager)
-		}
+		n, _ := strconv.Atoi(conflict.Manager) // only the applier has another key, and it never conflicts with itself
 		conflicts = append(conflicts, NewConflict(conflict.Path, owners[n]))
 	}
-	return SortConflicts(conflicts), nil
+	return SortConflicts(conflicts)
 }
 
 // ownersForApply returns the entries against which an apply is checked. If the live entries are missing or cannot be

@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"reflect"
 
-	utiljson "k8s.io/apimachinery/pkg/util/json"
-
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
@@ -20,21 +19,12 @@ func decode(kind Kind, root string, content any) (any, error) {
 	}
 	object := kind.New()
 	if err := json.Unmarshal(raw, object); err != nil {
-		mismatch := &json.UnmarshalTypeError{}
-		if errors.As(err, &mismatch) {
+		if mismatch, isMismatch := errors.AsType[*json.UnmarshalTypeError](err); isMismatch {
 			return nil, invalid(Problem{Path: root + "." + printable.Bound(mismatch.Field, maxMessage), Message: describeRange(mismatch.Type)})
 		}
 		return nil, invalid(Problem{Path: root, Message: printable.Bound(fmt.Sprintf("it cannot be read as a %s: %v", kind.Kind, err), maxMessage)})
 	}
-	encoded, err := json.Marshal(object)
-	if err != nil {
-		return nil, fmt.Errorf("encoding the %s: %w", kind.Kind, err)
-	}
-	var stored any
-	if err := utiljson.Unmarshal(encoded, &stored); err != nil {
-		return nil, fmt.Errorf("reading the %s again: %w", kind.Kind, err)
-	}
-	return stored, nil
+	return ownership.ToContent(object)
 }
 
 func describeRange(t reflect.Type) string {

@@ -37,10 +37,7 @@ type InvalidError struct {
 
 func (e *InvalidError) Error() string {
 	parts := make([]string, 0, maxListedProblems+1)
-	for i, problem := range e.Problems {
-		if i == maxListedProblems {
-			break
-		}
+	for _, problem := range e.Problems[:min(len(e.Problems), maxListedProblems)] {
 		parts = append(parts, Problem{Path: printable.Bound(problem.Path, maxShown), Message: printable.Bound(problem.Message, maxShown)}.String())
 	}
 	if more := len(e.Problems) - len(parts) + e.More; more > 0 {
