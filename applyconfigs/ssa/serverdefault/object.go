@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -104,4 +105,10 @@ func lastName(path fieldpath.Path) string {
 		}
 	}
 	return ""
+}
+
+// HasDefault reports whether a field of a live object is an empty map, or has the value that the API server fills in. It knows
+// the defaults of Deployments, Services and HorizontalPodAutoscalers. For other kinds, it knows those of [MayBeDefault].
+func HasDefault(live *unstructured.Unstructured, path fieldpath.Path) bool {
+	return In(live.GroupVersionKind().GroupKind(), live.Object).HasDefault(path)
 }

@@ -2,7 +2,12 @@
 // these values, although it has not sent them. The integration suite compares the table with a real API server.
 package serverdefault
 
-import "k8s.io/apimachinery/pkg/runtime/schema"
+import (
+	"encoding/json"
+
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
 
 // Deployment is the kind of a Deployment.
 var Deployment = schema.GroupKind{Group: "apps", Kind: "Deployment"}
@@ -85,5 +90,10 @@ var sameType = map[string]string{
 	"startupProbe":   "livenessProbe",
 }
 
-// AutoscalerSpec is the spec of an autoscaler with the default minimum and metrics, as JSON.
-var AutoscalerSpec = `{"minReplicas":` + table[autoscaler]["spec.minReplicas"] + `,"metrics":` + table[autoscaler]["spec.metrics"] + `}`
+// Autoscaler returns the minimum and the CPU target that the API server gives a HorizontalPodAutoscaler that has neither.
+func Autoscaler() (spec autoscalingv2.HorizontalPodAutoscalerSpec) {
+	// The table has valid JSON.
+	_ = json.Unmarshal([]byte(table[autoscaler]["spec.minReplicas"]), &spec.MinReplicas)
+	_ = json.Unmarshal([]byte(table[autoscaler]["spec.metrics"]), &spec.Metrics)
+	return spec
+}
