@@ -28,9 +28,8 @@ func (i *Intent) Foreign(live, defaulted Object) (managedfields.Entries, error) 
 	if err != nil {
 		return nil, err
 	}
-	managed, _ := managedfields.Parse(live.GetManagedFields()) // skip the entries that cannot be decoded
 	var foreign managedfields.Entries
-	for _, entry := range managed {
+	for _, entry := range managedfields.Decodable(live) {
 		if entry.Manager == i.manager {
 			continue
 		}

@@ -111,10 +111,8 @@ func hasDependentFields(kind kind, path fieldpath.Path) bool {
 	case ptr.Deref(path[len(path)-1].FieldName, "") == nameField: // an unowned item may already have the new name
 		return true
 	}
-	for _, r := range kind.rules {
-		if with, ok := r.(onlyWith); ok && path.Equals(with.discriminator) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(kind.rules, func(r rule) bool {
+		with, ok := r.(onlyWith)
+		return ok && path.Equals(with.discriminator)
+	})
 }

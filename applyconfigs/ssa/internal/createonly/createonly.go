@@ -222,12 +222,8 @@ func liveFieldsWithin(types apimanagedfields.TypeConverter, intent *ownership.In
 // of a struct are not independent, for example the value and valueFrom of a variable.
 func partsOf(intent *ownership.Intent, paths []fieldpath.Path) (parts []fieldpath.Path) {
 	for _, path := range paths {
-		if !isMap(intent.TypeAt(path)) {
-			parts = append(parts, path)
-			continue
-		}
 		isAtomicOrEmpty := intent.Fields().Has(path) && managedfields.Inside(intent.Fields(), path).Empty()
-		if isAtomicOrEmpty {
+		if isAtomicOrEmpty || !isMap(intent.TypeAt(path)) {
 			parts = append(parts, path)
 			continue
 		}
