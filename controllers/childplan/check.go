@@ -1,5 +1,5 @@
 // Package childplan plans each child of an Application, and decides whether one child has to wait for another. The
-// operator, the webhook and the kubectl plugin all call [Plan] and then [Check], so they reach the same result. The
+// operator, the webhook and the kubectl plugin all call [Decide] and then [Check], so they reach the same result. The
 // package is pure.
 package childplan
 

@@ -291,9 +291,9 @@ func (p *pass) setUp() {
 			}
 			c.Live = p.live(i)
 		}
-		planned, err := childplan.Plan(childplan.Input{App: p.app, Row: row, Types: types, Intent: after[row.ID], Live: c.Live})
+		action, err := childplan.Decide(childplan.Input{App: p.app, Row: row, Types: types, Intent: after[row.ID], Live: c.Live})
 		p.must(err)
-		c = planned.Child()
+		c = action.Child()
 		if change := p.known[row.ID]; change != nil {
 			change(&c)
 		}

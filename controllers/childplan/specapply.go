@@ -26,8 +26,8 @@ func (p SpecApply) WithoutSteps() SpecApply {
 	return p
 }
 
-// Planner calls [Plan] for one version of a child. It sends no request, and its result depends only on its fields.
-type Planner struct {
+// Decider calls [Decide] for one version of a child. It sends no request, and its result depends only on its fields.
+type Decider struct {
 	// Input lacks the intent, which each call supplies.
 	Input
 	// AssumesPatch is set if a postponed patch will store PatchedOwners as the managedFields before the apply.
@@ -35,45 +35,38 @@ type Planner struct {
 	PatchedOwners []metav1.ManagedFieldsEntry
 }
 
-// Action is the operator's next action for a child.
-type Action struct {
-	*Planned
-	// NeedsPatch is set if the apply assumes that stale claims have ended. AfterPatch is then the child without them.
-	NeedsPatch bool
-	AfterPatch ownership.Object
-}
-
-// Plan returns the action that makes the child match an intent.
-func (p Planner) Plan(intent *ownership.Intent) (Action, error) {
-	input := p.Input
+// Decide returns the action that makes the child match an intent.
+func (d Decider) Decide(intent *ownership.Intent) (*Action, error) {
+	input := d.Input
 	input.Intent = intent
-	input.Live = p.Assumed()
-	planned, err := Plan(input)
-	if err != nil || planned.Apply == nil {
-		return Action{Planned: planned}, err
+	input.Live = d.Assumed()
+	action, err := Decide(input)
+	if err != nil || action.Apply == nil {
+		return action, err
 	}
 
-	// Plan returns a copy of the child only if it assumes other owners.
-	action := Action{Planned: planned, NeedsPatch: planned.Apply.Live != p.Live, AfterPatch: planned.Apply.Live}
-	if p.AssumesPatch {
-		action.Apply.Live = p.Live // the status must show the real owners
+	// Decide returns a copy of the child only if it assumes other owners.
+	action.NeedsPatch = action.Apply.Live != d.Live
+	action.AfterPatch = action.Apply.Live
+	if d.AssumesPatch {
+		action.Apply.Live = d.Live // the status must show the real owners
 	}
 	return action, nil
 }
 
-// WithLiveClaims returns a planner that assumes no patch, so that stale claims conflict too.
-func (p Planner) WithLiveClaims() Planner {
-	p.KeepClaims = true
-	p.AssumesPatch = false
-	return p
+// WithLiveClaims returns a Decider that assumes no patch, so that stale claims conflict too.
+func (d Decider) WithLiveClaims() Decider {
+	d.KeepClaims = true
+	d.AssumesPatch = false
+	return d
 }
 
 // Assumed returns the live child with the owners that its plans assume.
-func (p Planner) Assumed() ownership.Object {
-	if !p.AssumesPatch || p.Live == nil {
-		return p.Live
+func (d Decider) Assumed() ownership.Object {
+	if !d.AssumesPatch || d.Live == nil {
+		return d.Live
 	}
-	patched := p.Live.DeepCopyObject().(ownership.Object)
-	patched.SetManagedFields(p.PatchedOwners)
+	patched := d.Live.DeepCopyObject().(ownership.Object)
+	patched.SetManagedFields(d.PatchedOwners)
 	return patched
 }

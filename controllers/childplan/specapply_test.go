@@ -24,29 +24,29 @@ func owner(manager string, operation metav1.ManagedFieldsOperationType, fields s
 	return entry
 }
 
-// afterHotfix returns the planner for a Deployment that kubectl edit has scaled to 3.
-func afterHotfix() Planner {
+// afterHotfix returns the Decider for a Deployment that kubectl edit has scaled to 3.
+func afterHotfix() Decider {
 	app := fixture.App()
 	app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
 	live := fixture.Deployment()
 	live.ManagedFields = []metav1.ManagedFieldsEntry{operator, hotfix}
-	return Planner{Input: Input{App: app, Row: desired.Table[0], Types: applyconfigurations.NewTypeConverter(scheme.Scheme), Live: live}}
+	return Decider{Input: Input{App: app, Row: desired.Table[0], Types: applyconfigurations.NewTypeConverter(scheme.Scheme), Live: live}}
 }
 
-func withPostponedPatch(p Planner) Planner {
+func withPostponedPatch(p Decider) Decider {
 	p.AssumesPatch = true
 	p.PatchedOwners = []metav1.ManagedFieldsEntry{operator}
 	return p
 }
 
-func planReplicas(t *testing.T, p Planner, replicas int32) Action {
+func decideReplicas(t *testing.T, p Decider, replicas int32) *Action {
 	t.Helper()
 	p.App.Spec.Replicas = &replicas
 	intents, err := desired.Build(p.Types, p.App)
 	if err != nil {
 		t.Fatal(err)
 	}
-	action, err := p.Plan(intents[desired.DeploymentID])
+	action, err := p.Decide(intents[desired.DeploymentID])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,7 +56,7 @@ func planReplicas(t *testing.T, p Planner, replicas int32) Action {
 func TestHotfixBlocksThePlanUntilAPatchEndsItsClaim(t *testing.T) {
 	type summary struct{ needsPatch, isBlocked bool }
 	for name, row := range map[string]struct {
-		planner  Planner
+		decider  Decider
 		replicas int32
 		want     summary
 	}{
@@ -65,7 +65,7 @@ func TestHotfixBlocksThePlanUntilAPatchEndsItsClaim(t *testing.T) {
 		"the patch is postponed": {withPostponedPatch(afterHotfix()), 5, summary{needsPatch: true}},
 		"the patch is denied":    {withPostponedPatch(afterHotfix()).WithLiveClaims(), 5, summary{isBlocked: true}},
 	} {
-		action := planReplicas(t, row.planner, row.replicas)
+		action := decideReplicas(t, row.decider, row.replicas)
 		if got := (summary{needsPatch: action.NeedsPatch, isBlocked: action.Apply.Blocked}); got != row.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, row.want)
 		}
@@ -73,7 +73,7 @@ func TestHotfixBlocksThePlanUntilAPatchEndsItsClaim(t *testing.T) {
 }
 
 func TestPlanOnTopOfAPostponedPatchShowsTheRealOwners(t *testing.T) {
-	got := planReplicas(t, withPostponedPatch(afterHotfix()), 5).Apply.Live.GetManagedFields()
+	got := decideReplicas(t, withPostponedPatch(afterHotfix()), 5).Apply.Live.GetManagedFields()
 
 	if want := afterHotfix().Live.GetManagedFields(); !equality.Semantic.DeepEqual(got, want) {
 		t.Errorf("got the owners %v, want %v", got, want)

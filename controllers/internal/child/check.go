@@ -77,7 +77,7 @@ func (s *Set) snapshot(c *child) childplan.Child {
 		snapshot.Foreign = c.object.Live()
 	}
 	if c.hasPlan() && !r.InSync() {
-		snapshot.Live = s.planner(c).Assumed() // the steps conflict with the claims that a postponed patch ends
+		snapshot.Live = s.decider(c).Assumed() // the steps conflict with the claims that a postponed patch ends
 		snapshot.Steps = c.plan.Steps
 		snapshot.Difference = c.plan.Difference
 		snapshot.Conflicts = c.plan.Conflicts

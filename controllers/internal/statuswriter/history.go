@@ -24,7 +24,7 @@ func urgentPart(app *v1alpha1.Application, wanted *v1alpha1.ApplicationStatus) (
 		return wanted, true
 	}
 	if hasStatusAlone(app) && priorityOf(&app.Status, wanted) == ratelimit.Required {
-		return wanted, true // the write is certain, so one plan suffices
+		return wanted, true // the write is certain, so one comparison suffices
 	}
 	return withHistory(wanted, app.Status.History), false
 }

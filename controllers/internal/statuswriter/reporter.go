@@ -1,6 +1,6 @@
 // Package statuswriter writes the status and the Events of Applications. Start at [Reporter.Report].
 //
-// status.go has the steps of a status write: decide, plan and write. send.go has its field manager and its precondition.
+// status.go has the steps of a status write: decide, compare and write. send.go has its field manager and its precondition.
 package statuswriter
 
 import (

@@ -28,65 +28,65 @@ func (r *Reporter) applyStatus(
 	// Decide whether a write is needed now. Some changes of the history cause no write of their own.
 	now := r.Clock.Now()
 	urgent, isWhole := urgentPart(app, wanted)
-	p, err := r.decide(app, mem, urgent, now)
+	u, err := r.decide(app, mem, urgent, now)
 	if err != nil {
 		return nil, err
 	}
-	if len(p.steps) == 0 {
+	if len(u.steps) == 0 {
 		r.logElided(ctx)
-		if p.leavesDifference {
+		if u.leavesDifference {
 			// An apply removes only the fields that its manager owns, so an unowned field would stay for ever.
-			return p.reported, r.reclaimStatus(ctx, app, mem)
+			return u.reported, r.reclaimStatus(ctx, app, mem)
 		}
-		return p.reported, nil
+		return u.reported, nil
 	}
-	if err := mem.Budget.Spend(priorityOf(&app.Status, p.reported), now); err != nil {
+	if err := mem.Budget.Spend(priorityOf(&app.Status, u.reported), now); err != nil {
 		return nil, err
 	}
 
-	// Plan the whole status, because the write takes those changes along.
+	// Compare the whole status, because the write takes those changes along.
 	if !isWhole {
-		p, err = r.plan(app, wanted)
+		u, err = r.compare(app, wanted)
 		if err != nil {
 			return nil, err
 		}
 	}
-	return r.write(ctx, app, mem, p, now)
+	return r.write(ctx, app, mem, u, now)
 }
 
-// decide returns the plan for a status, or a *ratelimit.ThrottledError if its write has to wait. It has no effect.
-func (r *Reporter) decide(app *v1alpha1.Application, mem *Memory, wanted *v1alpha1.ApplicationStatus, now time.Time) (plan, error) {
+// decide returns the update for a status, or a *ratelimit.ThrottledError if its write has to wait. It has no effect.
+func (r *Reporter) decide(app *v1alpha1.Application, mem *Memory, wanted *v1alpha1.ApplicationStatus, now time.Time) (update, error) {
 	// The two most common cases need no comparison of owners: nothing has changed, or only the counts of pods have.
 	if hasStatusAlone(app) && hasAppliedStatus(app) {
 		if equality.Semantic.DeepEqual(&app.Status, wanted) {
-			return plan{reported: wanted}, nil
+			return update{reported: wanted}, nil
 		}
 		if err := mem.postponeProgress(app, wanted, now); err != nil {
-			return plan{}, err
+			return update{}, err
 		}
 	}
 
-	p, err := r.plan(app, wanted)
-	if err != nil || len(p.steps) == 0 {
-		return p, err
+	u, err := r.compare(app, wanted)
+	if err != nil || len(u.steps) == 0 {
+		return u, err
 	}
-	if err := mem.postponeProgress(app, p.reported, now); err != nil {
-		return plan{}, err
+	if err := mem.postponeProgress(app, u.reported, now); err != nil {
+		return update{}, err
 	}
-	return p, mem.outdated.Postpone(app.ResourceVersion, now)
+	return u, mem.outdated.Postpone(app.ResourceVersion, now)
 }
 
-// write sends a plan, and returns the status that it has reported.
-func (r *Reporter) write(ctx context.Context, app *v1alpha1.Application, mem *Memory, p plan, now time.Time) (*v1alpha1.ApplicationStatus, error) {
-	if err := r.send(ctx, app, mem, p.steps); err != nil {
+// write sends an update, and returns the status that it has reported.
+func (r *Reporter) write(ctx context.Context, app *v1alpha1.Application, mem *Memory, u update, now time.Time) (*v1alpha1.ApplicationStatus, error) {
+	if err := r.send(ctx, app, mem, u.steps); err != nil {
 		return nil, fmt.Errorf("applying the status of the Application: %w", ExplainRejection(app, err))
 	}
 
 	mem.written.Store(new(now))
-	if status.HasOwnConflicts(p.reported) {
-		log.FromContext(ctx).Info("Other field managers own fields of the status", outcome.KeyConflicts, conflictingFields(p.reported))
+	if status.HasOwnConflicts(u.reported) {
+		log.FromContext(ctx).Info("Other field managers own fields of the status", outcome.KeyConflicts, conflictingFields(u.reported))
 	}
-	return p.reported, nil
+	return u.reported, nil
 }
 
 func (r *Reporter) logElided(ctx context.Context) {

@@ -97,7 +97,7 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 	results := make([]*outcome.Result, len(desired.Table))
 	for i, row := range desired.Table {
 		results[i] = &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Intent: intents[row.ID]}
-		childWarnings, child, err := w.plan(ctx, app, row, results[i])
+		childWarnings, child, err := w.warningsFor(ctx, app, row, results[i])
 		if err != nil {
 			log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot plan for the warnings", outcome.KeyChild, row.Kind.Kind, "error", err.Error())
 		}
@@ -122,9 +122,9 @@ func waitWarnings(app *v1alpha1.Application, children []childplan.Child) (warnin
 	return warnings
 }
 
-// plan plans a cached child, and fills in result. It returns the warnings about that child alone,
+// warningsFor plans a cached child, and fills in result. It returns the warnings about that child alone,
 // and the child's input to childplan.Check, which is nil if the cache has too little information.
-func (w *warner) plan(
+func (w *warner) warningsFor(
 	ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result,
 ) (admission.Warnings, *childplan.Child, error) {
 	if result.Intent == nil || row.IsOptional() { // the optional kinds are not in the manager's cache
@@ -146,16 +146,16 @@ func (w *warner) plan(
 			return admission.Warnings{message.TooLarge(result, err)}, &childplan.Child{Row: row, Child: endpoints.Child{ReadFailed: true}}, nil
 		}
 	}
-	planned, err := childplan.Plan(in)
+	action, err := childplan.Decide(in)
 	switch {
 	case err != nil:
 		return nil, nil, err
-	case planned.Verdict.Decision == adoption.Leave:
-		return admission.Warnings{result.Describe() + " " + planned.Verdict.Reason}, new(planned.Child()), nil
-	case planned.Apply == nil || in.Live == nil:
-		return nil, new(planned.Child()), nil
+	case action.Verdict.Decision == adoption.Leave:
+		return admission.Warnings{result.Describe() + " " + action.Verdict.Reason}, new(action.Child()), nil
+	case action.Apply == nil || in.Live == nil:
+		return nil, new(action.Child()), nil
 	}
-	result.Live = planned.Apply.Live
-	result.Conflicts = planned.Apply.Conflicts
-	return conflict.Warnings(app, result), new(planned.Child()), nil
+	result.Live = action.Apply.Live
+	result.Conflicts = action.Apply.Conflicts
+	return conflict.Warnings(app, result), new(action.Child()), nil
 }

@@ -81,11 +81,11 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 			return nil, err
 		}
 		if child.Intent == nil {
-			planned, err := child.Planned()
+			action, err := child.Action()
 			if err != nil {
 				return nil, err
 			}
-			outcomes = append(outcomes, &operatorapply.Outcome{Child: child, HasLeftSpec: planned.Prune})
+			outcomes = append(outcomes, &operatorapply.Outcome{Child: child, HasLeftSpec: action.Prune})
 			continue
 		}
 		if !child.IsManaged() {

@@ -98,23 +98,23 @@ func (c *Child) conflictsAtOtherVersions() ([]ownership.Conflict, error) {
 	}), nil
 }
 
-// planAcrossVersions is childplan.Plan with the conflicts at other API versions.
-func (c *Child) planAcrossVersions() (*childplan.Planned, error) {
+// decideAcrossVersions is childplan.Decide with the conflicts at other API versions.
+func (c *Child) decideAcrossVersions() (*childplan.Action, error) {
 	in := c.input()
-	planned, err := childplan.Plan(in)
-	if err != nil || planned.Apply == nil {
-		return planned, err
+	action, err := childplan.Decide(in)
+	if err != nil || action.Apply == nil {
+		return action, err
 	}
 	conflicts, err := c.conflictsAtOtherVersions()
 	if err != nil || len(conflicts) == 0 {
-		return planned, err
+		return action, err
 	}
 
 	if c.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || slices.ContainsFunc(conflicts, c.CannotYield) {
-		planned.Apply.Conflicts = mergeConflicts(planned.Apply.Conflicts, conflicts)
-		planned.Apply.Blocked = true
-		planned.Apply.Steps = nil
-		return planned, nil
+		action.Apply.Conflicts = mergeConflicts(action.Apply.Conflicts, conflicts)
+		action.Apply.Blocked = true
+		action.Apply.Steps = nil
+		return action, nil
 	}
 
 	// Plan the apply without the yielded fields.
@@ -122,10 +122,10 @@ func (c *Child) planAcrossVersions() (*childplan.Planned, error) {
 	if err != nil {
 		return nil, err
 	}
-	planned, err = childplan.Plan(in)
+	action, err = childplan.Decide(in)
 	if err != nil {
 		return nil, err
 	}
-	planned.Apply.Conflicts = mergeConflicts(planned.Apply.Conflicts, conflicts)
-	return planned, nil
+	action.Apply.Conflicts = mergeConflicts(action.Apply.Conflicts, conflicts)
+	return action, nil
 }

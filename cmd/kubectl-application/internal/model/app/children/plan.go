@@ -15,21 +15,21 @@ import (
 	"mycompany.io/application-operator/controllers/childplan"
 )
 
-// Planned returns the operator's next action for the child; for a paused Application, the one after it is resumed.
+// Action returns the operator's next action for the child; for a paused Application, the one after it is resumed.
 // Besides the conflicts that a comparison finds, the plan has those that only a rejected apply reveals.
-func (c *Child) Planned() (*childplan.Planned, error) {
-	planned, err := c.planAcrossVersions()
-	if err != nil || planned.Apply == nil || c.Live == nil || len(planned.Apply.Steps) == 0 {
-		return planned, err // without an apply, the API server has nothing to reject
+func (c *Child) Action() (*childplan.Action, error) {
+	action, err := c.decideAcrossVersions()
+	if err != nil || action.Apply == nil || c.Live == nil || len(action.Apply.Steps) == 0 {
+		return action, err // without an apply, the API server has nothing to reject
 	}
-	plan := planned.Apply
+	plan := action.Apply
 	if rejections := c.rejectedConflicts(plan.Steps[len(plan.Steps)-1], plan.Conflicts); len(rejections) > 0 {
 		plan.Conflicts = mergeConflicts(plan.Conflicts, rejections)
 		if c.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || slices.ContainsFunc(rejections, ownership.Conflict.IsFirm) {
 			plan.Blocked, plan.Steps = true, nil
 		}
 	}
-	return planned, nil
+	return action, nil
 }
 
 // input returns the input of the plan. The plugin knows neither the operator's flags nor its memory, so it assumes an
@@ -48,11 +48,11 @@ func (c *Child) input() childplan.Input {
 // Plan returns the applies that would bring the child to its desired state, and their conflicts, under the
 // Application's conflict policy. The plan is empty if the operator does not apply the child.
 func (c *Child) Plan() (*ssa.Plan, error) {
-	planned, err := c.Planned()
+	action, err := c.Action()
 	if err != nil {
 		return nil, err
 	}
-	return cmp.Or(planned.Apply, &ssa.Plan{Difference: ownership.UpToDate()}), nil
+	return cmp.Or(action.Apply, &ssa.Plan{Difference: ownership.UpToDate()}), nil
 }
 
 // Plans has the result of Child.Plan for some children of one Application.
@@ -63,13 +63,13 @@ type Plans map[appobject.ID]*ssa.Plan
 func (c *Child) Merged() (*unstructured.Unstructured, error) {
 	in, yielding := c.input(), *c.App
 	in.App, yielding.Spec.ConflictPolicy = &yielding, v1alpha1.ConflictYield
-	switch planned, err := childplan.Plan(in); {
+	switch action, err := childplan.Decide(in); {
 	case err != nil:
 		return nil, err
-	case planned.Apply == nil || planned.Apply.Blocked:
+	case action.Apply == nil || action.Apply.Blocked:
 		return c.Intent.Object(), nil
 	default:
-		return planned.Merged()
+		return action.Merged()
 	}
 }
 

@@ -51,7 +51,7 @@ type Outcome struct {
 	// HasLeftSpec is set if the operator deletes the child, even if another child delays the deletion.
 	HasLeftSpec bool
 
-	planned *childplan.Planned
+	action *childplan.Action
 }
 
 // ReleasedField is a field that the operator owns and would stop applying, because it has left the spec.
@@ -117,21 +117,21 @@ func conflictingFields(err error) (fields []string) {
 	return fields
 }
 
-func deletionOf(child *children.Child, planned *childplan.Planned) *Outcome {
-	return &Outcome{Child: child, Effect: Deleted, Before: child.Live, HasLeftSpec: true, planned: planned}
+func deletionOf(child *children.Child, action *childplan.Action) *Outcome {
+	return &Outcome{Child: child, Effect: Deleted, Before: child.Live, HasLeftSpec: true, action: action}
 }
 
 // predict makes one attempt of Child. If pinned is set, the dry run fails with a conflict if the child has changed
 // since it was read.
 func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
-	planned, err := child.Planned()
+	action, err := child.Action()
 	if err != nil {
 		return nil, err
 	}
-	outcome, plan := &Outcome{Child: child, Before: child.Live, After: child.Live, planned: planned}, planned.Apply
+	outcome, plan := &Outcome{Child: child, Before: child.Live, After: child.Live, action: action}, action.Apply
 	switch {
-	case planned.Prune:
-		return deletionOf(child, planned), nil
+	case action.Prune:
+		return deletionOf(child, action), nil
 	case child.Intent == nil:
 		return nil, nil
 	case plan == nil:
@@ -140,7 +140,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	}
 	if wait, _ := childplan.RestoreWait(child.App, time.Now()); wait != "" && child.Live == nil {
 		outcome.Effect, outcome.Reason = LeftAlone, "it "+wait
-		planned.Apply = nil // the check across children must not count on the creation
+		action.Apply = nil // the check across children must not count on the creation
 		return outcome, nil
 	}
 	outcome.Conflicts = plan.Conflicts

@@ -57,7 +57,7 @@ func Children(
 	former, err := FormerChildren(ctx, c, app, stored)
 	failure = errors.Join(failure, err)
 	for _, outcome := range former {
-		all = append(all, candidate{row: outcome.planned.Child().Row, outcome: outcome})
+		all = append(all, candidate{row: outcome.action.Child().Row, outcome: outcome})
 	}
 	if err := holdBack(app, all); err != nil {
 		return nil, err
@@ -122,7 +122,7 @@ func holdBack(app *v1alpha1.Application, predicted []candidate) error {
 // initialState returns the child as the operator knows it before its first write.
 func (c candidate) initialState() childplan.Child {
 	if c.outcome != nil {
-		return c.outcome.planned.Child()
+		return c.outcome.action.Child()
 	}
 	isInvalid := errors.Is(c.err, ownership.ErrInvalid) || errors.As(c.err, new(*partial.InvalidError))
 	return childplan.Child{Row: c.row, Child: endpoints.Child{ReadFailed: true}, Invalid: isInvalid}
@@ -148,7 +148,7 @@ func (o *Outcome) isInvalid(err error) bool {
 	if o.Before == nil {
 		return true
 	}
-	apply := o.planned.Apply
+	apply := o.action.Apply
 	_, isConflict, _ := planner.Diagnose(apply.Steps[len(apply.Steps)-1], apply.Live, causes, o.Conflicts)
 	return !isConflict
 }
@@ -166,12 +166,12 @@ func FormerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.A
 			return former, err
 		}
 		row := object.Row().Former(live.GetName())
-		planned, err := childplan.Plan(childplan.Input{App: stored, Row: row, Live: live})
+		action, err := childplan.Decide(childplan.Input{App: stored, Row: row, Live: live})
 		if err != nil {
 			return former, err
 		}
-		if planned.Prune {
-			former = append(former, deletionOf(&children.Child{Object: object, App: stored, Live: live}, planned))
+		if action.Prune {
+			former = append(former, deletionOf(&children.Child{Object: object, App: stored, Live: live}, action))
 		}
 	}
 	return former, nil

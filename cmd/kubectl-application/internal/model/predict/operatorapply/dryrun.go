@@ -22,7 +22,7 @@ import (
 // One dry run cannot build on another. So if the last apply depends on earlier steps, or on a pending change of
 // managedFields, the API server gets the locally merged object instead.
 func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, pinned bool) (err error) {
-	child, plan := outcome.Child, outcome.planned.Apply
+	child, plan := outcome.Child, outcome.action.Apply
 	last := plan.Steps[len(plan.Steps)-1]
 	if last.Manager() != fieldmanager.Operator {
 		return nil // only the ownership of the replica count changes
@@ -30,7 +30,7 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, pinned bool) 
 	// The client decodes the response into config.
 	config, isMerged := last.Object(), len(plan.Steps) > 1 || plan.Live != children.AsObject(child.Live)
 	if isMerged {
-		config, err = outcome.planned.Merged()
+		config, err = outcome.action.Merged()
 		if err != nil {
 			return fmt.Errorf("predicting several applies: %w", err)
 		}

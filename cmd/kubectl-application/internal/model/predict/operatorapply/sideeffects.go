@@ -116,7 +116,7 @@ func (e *SideEffects) addRemoved(o *Outcome) error {
 	if o.Effect != Changed {
 		return nil
 	}
-	warning, err := o.Child.RemovalWarning(o.planned.Apply.Live, o.After)
+	warning, err := o.Child.RemovalWarning(o.action.Apply.Live, o.After)
 	if warning != "" {
 		e.Warnings = append(e.Warnings, warning)
 	}

@@ -72,11 +72,11 @@ func isDeploymentUpToDate(s *snapshot.State) bool {
 	if err != nil || child.Intent == nil || child.SkipReason() != "" {
 		return false
 	}
-	planned, err := child.Planned()
-	if err != nil || planned.Apply == nil {
+	action, err := child.Action()
+	if err != nil || action.Apply == nil {
 		return false
 	}
-	return !planned.Apply.Blocked && len(planned.Apply.Steps) == 0
+	return !action.Apply.Blocked && len(action.Apply.Steps) == 0
 }
 
 // addConflict adds the conflict that was set aside, if any, to the verdict on the pods.

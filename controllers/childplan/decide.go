@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -17,11 +16,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/planner"
-	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
 	"mycompany.io/application-operator/controllers/childplan/adoption"
 )
 
-// Input is the input of [Plan] for one child.
+// Input is the input of [Decide] for one child.
 type Input struct {
 	App *v1alpha1.Application
 	// Row is the child's row of desired.Table, or the row for its former name.
@@ -47,8 +45,8 @@ type Input struct {
 	KeepClaims bool
 }
 
-// Planned is the operator's next action for one child.
-type Planned struct {
+// Action is the operator's next action for one child.
+type Action struct {
 	// Verdict says whether the Application may write the live object. It is Own if there is none.
 	Verdict adoption.Verdict
 	// Prune is set if the child is to be deleted.
@@ -56,25 +54,29 @@ type Planned struct {
 	// Apply is the plan for package ssa, or nil if the spec does not ask for the child or the verdict forbids a write.
 	// If the operator has yet to take over the claims of other managers, its Live is a copy that shows the result.
 	Apply *planner.Plan
+	// NeedsPatch is set if the apply assumes that stale claims have ended. AfterPatch is then the child without them.
+	// Only a [Decider] sets both.
+	NeedsPatch bool
+	AfterPatch ownership.Object
 
 	in Input
 }
 
-// Plan decides whether a child is applied, deleted or left alone, and computes its applies and conflicts. It returns an
+// Decide says whether a child is applied, deleted or left alone, and computes its applies and conflicts. It returns an
 // error if the live object does not fit the schema of its kind.
-func Plan(in Input) (*Planned, error) {
+func Decide(in Input) (*Action, error) {
 	if in.Live != nil && Ignores(in.App, in.Row, in.Live) {
 		in.Live = nil
 	}
 
 	// Decide whether the Application may write the object. An unwanted child is pruned if it is the Application's own.
-	p := &Planned{Verdict: adoption.Verdict{Decision: adoption.Own}, in: in}
+	a := &Action{Verdict: adoption.Verdict{Decision: adoption.Own}, in: in}
 	if in.Live != nil {
-		p.Verdict = adoption.Of(in.Live, in.App)
+		a.Verdict = adoption.Of(in.Live, in.App)
 	}
-	if in.Intent == nil || !p.Verdict.MayTouch() {
-		p.Prune = in.Intent == nil && in.Live != nil && p.Verdict.Decision == adoption.Own
-		return p, nil
+	if in.Intent == nil || !a.Verdict.MayTouch() {
+		a.Prune = in.Intent == nil && in.Live != nil && a.Verdict.Decision == adoption.Own
+		return a, nil
 	}
 
 	// Plan the apply as it will be after the migration of former managers.
@@ -88,15 +90,15 @@ func Plan(in Input) (*Planned, error) {
 		KeepStructs:     true,
 		WasScaledToZero: wasScaledToZero(in.App),
 	}
-	p.Apply, err = planner.New(in.Intent, live, options)
+	a.Apply, err = planner.New(in.Intent, live, options)
 	if err != nil {
 		return nil, err
 	}
-	p.Apply, err = planner.WithoutEmptyStructs(p.Apply, options)
+	a.Apply, err = planner.WithoutEmptyStructs(a.Apply, options)
 	if err != nil {
 		return nil, err
 	}
-	return p, p.Apply.KeepReplicas(in.Types, in.startReplicas())
+	return a, a.Apply.KeepReplicas(in.Types, in.startReplicas())
 }
 
 // Ignores reports whether an object is no child even if the Application controls it: the spec does not ask for it, and
@@ -107,61 +109,6 @@ func Ignores(app *v1alpha1.Application, row *desired.Child, live metav1.Object) 
 		return false
 	}
 	return !row.Wanted(app) && !fieldmanager.MayBeApplied(live)
-}
-
-// migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
-// and has dropped the claims of a retired autoscaler and of one-time managers. It returns the object itself if none of that is pending.
-func (in *Input) migrated() (ownership.Object, error) {
-	live := in.Live
-	isPaused := in.App.Spec.Paused && !in.Resume
-	if live == nil || isPaused || in.KeepClaims {
-		return live, nil
-	}
-	folded, err := takeover.MergeUpdateEntries(live, sets.List(fieldmanager.Former(live, in.LegacyManagers)), fieldmanager.Operator)
-	if err != nil {
-		return nil, err
-	}
-	if folded != nil {
-		live = takeover.WithEntries(live, folded)
-	}
-
-	// Other managers keep their claims until an adoption has succeeded. Otherwise the corrected spec of a failed one could
-	// remove their fields.
-	if !metav1.IsControlledBy(live, in.App) {
-		return live, nil
-	}
-	if in.RetiredScaler && in.Row.ID == desired.DeploymentID {
-		if entries, isClaimed := withoutScalerClaim(in.Intent, live); isClaimed {
-			live = takeover.WithEntries(live, entries)
-		}
-	}
-	if in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
-		live, err = takeover.DropShared(in.Intent, live, managedfields.Manager.IsStandardKubectl)
-		if err != nil {
-			return nil, err
-		}
-	}
-
-	// One-time managers lose the values that the spec has. A spec that omits a field has its default.
-	protected := in.protectedHotfixes(live)
-	losesClaims := func(m managedfields.Manager) bool {
-		if protected.Has(m) {
-			return fieldmanager.IsOneTime(m, in.OneTimeManagers)
-		}
-		return IsOneTime(in.App, in.OneTimeManagers, m)
-	}
-	losesDefaults := func(m managedfields.Manager) bool {
-		if m.Subresource == "scale" && HotfixPolicyOf(in.App) == "" { // a file without replicas does not ask for one replica
-			return fieldmanager.IsOneTime(m, in.OneTimeManagers)
-		}
-		return losesClaims(m)
-	}
-	live, err = takeover.DropDefaults(in.Types, in.Intent, live, losesDefaults)
-	if err != nil {
-		return nil, err
-	}
-	live, _, err = takeover.TakeEqual(in.Types, in.Intent, live, losesClaims)
-	return live, err
 }
 
 // startReplicas returns the count with which a new Deployment starts if the spec sets none. For an existing one, it is
@@ -207,9 +154,9 @@ func ReportedReplicas(app *v1alpha1.Application) *int32 {
 }
 
 // Child returns the input of [Check] for the child before any write.
-func (p *Planned) Child() Child {
-	c := Child{Row: p.in.Row}
-	switch live, plan := p.in.Live, p.Apply; {
+func (a *Action) Child() Child {
+	c := Child{Row: a.in.Row}
+	switch live, plan := a.in.Live, a.Apply; {
 	case plan != nil:
 		c.Live = plan.Live
 		c.Desired = plan.Desired
@@ -218,27 +165,27 @@ func (p *Planned) Child() Child {
 		c.Conflicts = plan.Conflicts
 		c.Stuck = plan.Blocked
 		c.Yielded = !plan.Blocked && len(plan.Conflicts) > 0
-	case live != nil && metav1.IsControlledBy(live, p.in.App):
+	case live != nil && metav1.IsControlledBy(live, a.in.App):
 		c.Live = live
-		c.Stuck = !p.Prune
+		c.Stuck = !a.Prune
 	case live != nil:
 		c.Foreign = live
-		c.Stuck = p.in.Intent != nil
+		c.Stuck = a.in.Intent != nil
 	}
 	return c
 }
 
 // Merged returns the child as it is after the applies, without managedFields and without the effects of defaulting
 // and admission. It returns an error if there is no plan, or if conflicts block it.
-func (p *Planned) Merged() (*unstructured.Unstructured, error) {
-	if p.Apply == nil || p.Apply.Blocked {
+func (a *Action) Merged() (*unstructured.Unstructured, error) {
+	if a.Apply == nil || a.Apply.Blocked {
 		return nil, errors.New("the child is not applied")
 	}
-	steps := p.Apply.Steps
+	steps := a.Apply.Steps
 	if len(steps) == 0 {
-		steps = []*ownership.Intent{p.Apply.Target}
+		steps = []*ownership.Intent{a.Apply.Target}
 	}
-	merged, conflicts, err := planner.Merge(p.Apply.Live, steps)
+	merged, conflicts, err := planner.Merge(a.Apply.Live, steps)
 	if len(conflicts) > 0 {
 		err = fmt.Errorf("unexpected conflict on %s", conflicts[0])
 	}

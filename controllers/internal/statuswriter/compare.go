@@ -13,9 +13,9 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status"
 )
 
-// plan is the result of comparing a status with the stored one. For example, the operator wants the phase Running, and another
+// update is the result of comparing a status with the stored one. For example, the operator wants the phase Running, and another
 // manager has set it to Failed. The steps then omit the phase, and the reported status names that conflict.
-type plan struct {
+type update struct {
 	// reported is the wanted status with the conflicts on its own fields.
 	reported *v1alpha1.ApplicationStatus
 	// steps are the applies to send. There are none if an apply would change nothing.
@@ -24,26 +24,26 @@ type plan struct {
 	leavesDifference bool
 }
 
-// plan compares a status with the stored one, and with the owners of its fields.
-func (r *Reporter) plan(app *v1alpha1.Application, wanted *v1alpha1.ApplicationStatus) (plan, error) {
+// compare returns the update for a status, given the stored one and the owners of its fields.
+func (r *Reporter) compare(app *v1alpha1.Application, wanted *v1alpha1.ApplicationStatus) (update, error) {
 	reported, intent, err := r.withOwnConflicts(app, wanted)
 	if err != nil {
-		return plan{}, fmt.Errorf("planning the status of the Application: %w", err)
+		return update{}, fmt.Errorf("planning the status of the Application: %w", err)
 	}
 
 	// These two fields are always applied, so without another manager, a change of either needs no comparison.
 	hasChanged := app.Status.ObservedGeneration != wanted.ObservedGeneration || app.Status.Message != wanted.Message
 	if hasChanged && hasStatusAlone(app) {
-		return plan{reported: reported, steps: []*ownership.Intent{intent}}, nil
+		return update{reported: reported, steps: []*ownership.Intent{intent}}, nil
 	}
 
 	// Yield omits the conflicting fields, so that one of them does not block the whole status.
 	compared, err := r.applier().Plan(intent, WithoutSpec(app), ssa.Yield)
 	if err != nil {
-		return plan{}, fmt.Errorf("planning the status of the Application: %w", err)
+		return update{}, fmt.Errorf("planning the status of the Application: %w", err)
 	}
 	leavesDifference := len(compared.Steps) == 0 && !equality.Semantic.DeepEqual(&app.Status, reported)
-	return plan{reported: reported, steps: compared.Steps, leavesDifference: leavesDifference}, nil
+	return update{reported: reported, steps: compared.Steps, leavesDifference: leavesDifference}, nil
 }
 
 // withOwnConflicts adds to a status the conflicts on its own fields, and returns it with its intent.

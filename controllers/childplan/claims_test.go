@@ -124,10 +124,10 @@ func TestPlanEndsOnlyTheClaimsThatTheContractAllows(t *testing.T) {
 				}
 				in.App.ManagedFields = append(in.App.ManagedFields, entry)
 			}
-			planned, err := childplan.Plan(in)
+			action, err := childplan.Decide(in)
 			check(t, err)
 			var kept []string
-			for path := range managedfields.Recorded(planned.Apply.Live).OtherFields(fieldmanager.Operator).All() {
+			for path := range managedfields.Recorded(action.Apply.Live).OtherFields(fieldmanager.Operator).All() {
 				kept = append(kept, path[len(path)-1].String())
 			}
 			slices.Sort(kept)

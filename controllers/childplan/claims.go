@@ -1,0 +1,84 @@
+package childplan
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
+)
+
+// migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
+// and has dropped the claims of a retired autoscaler and of one-time managers. It returns the object itself if none of that is pending.
+func (in *Input) migrated() (ownership.Object, error) {
+	live := in.Live
+	isPaused := in.App.Spec.Paused && !in.Resume
+	if live == nil || isPaused || in.KeepClaims {
+		return live, nil
+	}
+	folded, err := takeover.MergeUpdateEntries(live, sets.List(fieldmanager.Former(live, in.LegacyManagers)), fieldmanager.Operator)
+	if err != nil {
+		return nil, err
+	}
+	if folded != nil {
+		live = takeover.WithEntries(live, folded)
+	}
+
+	// Other managers keep their claims until an adoption has succeeded. Otherwise the corrected spec of a failed one could
+	// remove their fields.
+	if !metav1.IsControlledBy(live, in.App) {
+		return live, nil
+	}
+	if in.RetiredScaler && in.Row.ID == desired.DeploymentID {
+		if entries, isClaimed := withoutScalerClaim(in.Intent, live); isClaimed {
+			live = takeover.WithEntries(live, entries)
+		}
+	}
+	if in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
+		live, err = takeover.DropShared(in.Intent, live, managedfields.Manager.IsStandardKubectl)
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	// One-time managers lose the values that the spec has. A spec that omits a field has its default.
+	protected := in.protectedHotfixes(live)
+	losesClaims := func(m managedfields.Manager) bool {
+		if protected.Has(m) {
+			return fieldmanager.IsOneTime(m, in.OneTimeManagers)
+		}
+		return IsOneTime(in.App, in.OneTimeManagers, m)
+	}
+	losesDefaults := func(m managedfields.Manager) bool {
+		if m.Subresource == "scale" && HotfixPolicyOf(in.App) == "" { // a file without replicas does not ask for one replica
+			return fieldmanager.IsOneTime(m, in.OneTimeManagers)
+		}
+		return losesClaims(m)
+	}
+	live, err = takeover.DropDefaults(in.Types, in.Intent, live, losesDefaults)
+	if err != nil {
+		return nil, err
+	}
+	live, _, err = takeover.TakeEqual(in.Types, in.Intent, live, losesClaims)
+	return live, err
+}
+
+// withoutScalerClaim returns the managedFields of a Deployment without the autoscalers' claim on the replicas. It
+// returns false if there is no such claim, or if the intent does not set the replicas.
+func withoutScalerClaim(intent *ownership.Intent, live metav1.Object) ([]metav1.ManagedFieldsEntry, bool) {
+	rewrite, err := ownership.NewRewrite(live)
+	if err != nil || !intent.Fields().Has(desired.ReplicasPath) {
+		return nil, false
+	}
+	losers := rewrite.Drop(fieldpath.NewSet(desired.ReplicasPath), managedfields.Manager.IsHorizontalPodAutoscaler)
+	if len(losers) == 0 {
+		return nil, false
+	}
+	entries, err := rewrite.Entries()
+	return entries, err == nil
+}
