@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
+	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
 // migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
@@ -47,15 +48,15 @@ func (in *Input) migrated() (ownership.Object, error) {
 	}
 
 	// One-time managers lose the values that the spec has. A spec that omits a field has its default.
-	protected := in.protectedHotfixes(live)
+	protected := hotfix.Protected(in.App, hotfix.Child{Row: in.Row, Live: live, Desired: in.Intent})
 	losesClaims := func(m managedfields.Manager) bool {
 		if protected.Has(m) {
 			return fieldmanager.IsOneTime(m, in.OneTimeManagers)
 		}
-		return IsOneTime(in.App, in.OneTimeManagers, m)
+		return hotfix.IsOneTime(in.App, in.OneTimeManagers, m)
 	}
 	losesDefaults := func(m managedfields.Manager) bool {
-		if m.Subresource == "scale" && HotfixPolicyOf(in.App) == "" { // a file without replicas does not ask for one replica
+		if m.Subresource == "scale" && hotfix.PolicyOf(in.App) == "" { // a file without replicas does not ask for one replica
 			return fieldmanager.IsOneTime(m, in.OneTimeManagers)
 		}
 		return losesClaims(m)

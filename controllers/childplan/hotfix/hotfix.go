@@ -1,5 +1,5 @@
-// Package hotfix finds the effects of a hotfix that no conflict shows: the fields that it has added ([Added]), and those that it has
-// removed or holds back ([HeldBack]). The operator's messages and the kubectl plugin name them. The package is pure.
+// Package hotfix says when a hotfix ends ([PolicyOf], [Protected]). It also finds the effects of a hotfix that no conflict shows: the
+// fields that it has added ([Added]), and those that it has removed or holds back ([HeldBack]). The package is pure.
 package hotfix
 
 import (

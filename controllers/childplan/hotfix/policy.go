@@ -1,4 +1,4 @@
-package childplan
+package hotfix
 
 import (
 	"encoding/json"
@@ -25,9 +25,9 @@ import (
 //	kubectl edit of the Application         kubectl-edit              stays
 //	then that apply with the value          kubectl-edit and kubectl  ends
 
-// HotfixPolicyOf returns the policy that applies to an Application, or "" if a hotfix ends once the user's file has its value.
+// PolicyOf returns the policy that applies to an Application, or "" if a hotfix ends once the user's file has its value.
 // Helm restores an older manifest by itself when any part of a release fails, which would undo a hotfix that the release has kept.
-func HotfixPolicyOf(app *v1alpha1.Application) v1alpha1.HotfixPolicy {
+func PolicyOf(app *v1alpha1.Application) v1alpha1.HotfixPolicy {
 	if app.Spec.HotfixPolicy == "" && fieldmanager.IsInHelmRelease(app) {
 		return v1alpha1.HotfixShare
 	}
@@ -37,28 +37,28 @@ func HotfixPolicyOf(app *v1alpha1.Application) v1alpha1.HotfixPolicy {
 // IsOneTime reports whether a manager loses its claims on the values that an Application's file has. listed are the names in the
 // operator's --one-time-field-managers.
 func IsOneTime(app *v1alpha1.Application, listed []string, m managedfields.Manager) bool {
-	isAbsorbed := HotfixPolicyOf(app) != v1alpha1.HotfixShare && m.IsOneTime()
+	isAbsorbed := PolicyOf(app) != v1alpha1.HotfixShare && m.IsOneTime()
 	return isAbsorbed || fieldmanager.IsOneTime(m, listed)
 }
 
-// protectedHotfixes returns the interactive clients that keep their claims on a child, because some value of theirs may not be in
+// Protected returns the interactive clients that keep their claims on a child, because some value of theirs may not be in
 // the user's file.
-func (in *Input) protectedHotfixes(live ownership.Object) sets.Set[managedfields.Manager] {
+func Protected(app *v1alpha1.Application, child Child) sets.Set[managedfields.Manager] {
 	// Check the names first, because decoding managedFields is expensive.
 	isHotfix := func(e metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&e).IsOneTime() }
-	if HotfixPolicyOf(in.App) != "" || !slices.ContainsFunc(live.GetManagedFields(), isHotfix) {
+	if PolicyOf(app) != "" || !slices.ContainsFunc(child.Live.GetManagedFields(), isHotfix) {
 		return nil
 	}
 
-	managed := managedfields.Recorded(live)
+	managed := managedfields.Recorded(child.Live)
 	applied := managed.Fields(fieldmanager.Operator)
-	edited, hasFile := editedInCluster(in.App)
+	edited, hasFile := editedInCluster(app)
 	protected := sets.New[managedfields.Manager]()
 	for _, entry := range managed.Filter(func(e managedfields.Entry) bool { return e.IsOneTime() }) {
 		isInDoubt := func(path fieldpath.Path) bool {
-			return in.mayComeFrom(edited, path) || mayBeUndoneByFlux(in.App, applied, path)
+			return mayComeFrom(app, child.Row, edited, path) || mayBeUndoneByFlux(app, applied, path)
 		}
-		inSpec := managedfields.LeavesWithin(entry.Fields.Leaves().Intersection(in.Intent.Fields()), nil)
+		inSpec := managedfields.LeavesWithin(entry.Fields.Leaves().Intersection(child.Desired.Fields()), nil)
 		if !hasFile || slices.ContainsFunc(inSpec, isInDoubt) {
 			protected.Insert(entry.Manager)
 		}
@@ -67,11 +67,11 @@ func (in *Input) protectedHotfixes(live ownership.Object) sets.Set[managedfields
 }
 
 // mayComeFrom reports whether the desired value of a child's field may depend on one of the named fields of the spec.
-func (in *Input) mayComeFrom(names sets.Set[string], path fieldpath.Path) bool {
+func mayComeFrom(app *v1alpha1.Application, row *desired.Child, names sets.Set[string], path fieldpath.Path) bool {
 	if names.Len() == 0 {
 		return false
 	}
-	source, exists := desired.SourcesOf(in.App).Of(in.Row.Kind.Kind, path)
+	source, exists := desired.SourcesOf(app).Of(row.Kind.Kind, path)
 	if !exists {
 		return false
 	}
