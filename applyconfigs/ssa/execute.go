@@ -150,7 +150,7 @@ func (a *Applier) diagnose(plan *Plan, step *ownership.Intent, live client.Objec
 
 func isOfReplacedObject(cause metav1.StatusCause) bool { return cause.Field == "metadata.uid" }
 
-// conclude returns the result of a plan whose steps have all succeeded, and stores it in the memo.
+// conclude returns the result of a plan whose steps have all succeeded, and stores it in Options.Memo.
 func (a *Applier) conclude(plan *Plan, before, object client.Object, o Options) (result Result, err error) {
 	result = Result{Action: a.actionOf(before, object), Object: object, Conflicts: plan.Conflicts, Remaining: ownership.UpToDate()}
 	// A dry run does not advance the resourceVersion, so only the content shows a change.
@@ -164,7 +164,7 @@ func (a *Applier) conclude(plan *Plan, before, object client.Object, o Options) 
 	case plan.Blocked:
 		result.Action = Blocked
 	case o.Memo == nil:
-		// Only a memo needs the remaining difference.
+		// Only a remembered result needs the remaining difference.
 	case len(plan.Steps) == 0:
 		result.Remaining = plan.Difference
 		result.Exact = plan.Fits && plan.Target == plan.Desired

@@ -109,10 +109,10 @@ func TestRepeatAfterAStatusWriteIsNotChargedToTheBudget(t *testing.T) {
 }
 
 func TestHeldBackServiceDoesNotFollowItsPods(t *testing.T) {
-	for name, event := range map[string]func(*trafficCluster){
-		"during a pause":                    func(c *trafficCluster) { c.amend("paused: true", unbuildable) },
+	for name, event := range map[string]func(*endpointsCluster){
+		"during a pause":                    func(c *endpointsCluster) { c.amend("paused: true", unbuildable) },
 		"while a hotfix selects other pods": redirectService,
-		"before its adoption": func(c *trafficCluster) {
+		"before its adoption": func(c *endpointsCluster) {
 			service := c.service()
 			service.OwnerReferences = nil
 			service.Annotations[v1alpha1.AnnotationAdopt] = service.Name
@@ -120,7 +120,7 @@ func TestHeldBackServiceDoesNotFollowItsPods(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := newTrafficCluster(t, firstRelease, unnamed)
+			c := newEndpointsCluster(t, firstRelease, unnamed)
 			c.amend(onPort81)
 			annotateService(c)
 			c.onServiceWrite = func(_, after *corev1.Service) { t.Errorf("the Service got the ports %v", after.Spec.Ports) }
@@ -131,7 +131,7 @@ func TestHeldBackServiceDoesNotFollowItsPods(t *testing.T) {
 }
 
 func TestHeldBackServiceLeavesAMaintenancePageOnlyOnceAPodIsReady(t *testing.T) {
-	c := newTrafficCluster(t, firstRelease, "service: {spec: {selector: {app: maintenance}}}")
+	c := newEndpointsCluster(t, firstRelease, "service: {spec: {selector: {app: maintenance}}}")
 	c.available = nil
 	annotateService(c)
 	c.apply(firstRelease, secondRelease)

@@ -15,7 +15,7 @@ import (
 
 var (
 	operator = owner(v1alpha1.FieldManager, metav1.ManagedFieldsOperationApply, `{"f:spec": {"f:selector": {}}}`)
-	hotfix   = owner("kubectl-edit", metav1.ManagedFieldsOperationUpdate, `{"f:spec": {"f:replicas": {}}}`)
+	edited   = owner("kubectl-edit", metav1.ManagedFieldsOperationUpdate, `{"f:spec": {"f:replicas": {}}}`)
 )
 
 func owner(manager string, operation metav1.ManagedFieldsOperationType, fields string) metav1.ManagedFieldsEntry {
@@ -29,7 +29,7 @@ func afterHotfix() Decider {
 	app := fixture.App()
 	app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
 	live := fixture.Deployment()
-	live.ManagedFields = []metav1.ManagedFieldsEntry{operator, hotfix}
+	live.ManagedFields = []metav1.ManagedFieldsEntry{operator, edited}
 	return Decider{Input: Input{App: app, Row: desired.Table[0], Types: applyconfigurations.NewTypeConverter(scheme.Scheme), Live: live}}
 }
 

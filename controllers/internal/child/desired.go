@@ -51,7 +51,7 @@ type Desired struct {
 	// spec is the digest of the spec without spec.paused. specWithoutReplicas also leaves out spec.replicas.
 	spec, specWithoutReplicas Digest
 	large                     bool
-	// intents builds the intents at its first call. Most reconciles need none, because the memos show that the children still match.
+	// intents builds the intents at its first call. Most reconciles need none, because the last results show that the children still match.
 	intents func() (map[desired.ID]*ownership.Intent, error)
 }
 
@@ -83,5 +83,5 @@ func (d *Desired) Spec() Digest { return d.spec }
 // IsLarge reports whether building the intents needs much memory.
 func (d *Desired) IsLarge() bool { return d.large }
 
-// key identifies the spec in a memo.
+// key identifies the spec in a remembered result.
 func (d *Desired) key() string { return string(d.spec[:]) }

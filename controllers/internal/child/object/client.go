@@ -41,9 +41,9 @@ type Config struct {
 
 // Memory is the state of a Client that outlasts a reconcile. The zero value is empty.
 type Memory struct {
-	// memo has the last result of a plan, and retry the last failure.
-	memo  ssa.Memo
-	retry ratelimit.Retry
+	// lastResult is that of the last plan, and retry has the last failure.
+	lastResult ssa.Memo
+	retry      ratelimit.Retry
 
 	cache     cacheTrust
 	confirmed confirmation
@@ -88,7 +88,7 @@ func (c *Client) Digest() [sha256.Size]byte { return c.config.Applier.Digest(c.l
 
 // Recall returns the result of the last apply. It is current if neither the spec nor the object's values have changed since.
 func (c *Client) Recall() (result ssa.Result, isCurrent bool) {
-	return c.config.Applier.Recall(&c.mem.memo, c.config.Spec, c.live)
+	return c.config.Applier.Recall(&c.mem.lastResult, c.config.Spec, c.live)
 }
 
 // Compare plans the apply of an intent with the claims as they are. It sends no request.

@@ -33,7 +33,7 @@ func (p *Writer) ApplySpec(ctx context.Context, plan childplan.SpecApply) (ssa.R
 	return result, err
 }
 
-// ApplyExtra sends a plan that is not that of the spec. Each request is logged with the writer's purpose, and the memo stays as it is.
+// ApplyExtra sends a plan that is not that of the spec. Each request is logged with the writer's purpose, and the last result stays as it is.
 func (p *Writer) ApplyExtra(ctx context.Context, plan *ssa.Plan, policy ssa.Policy) error {
 	countAndLog := func(step *ownership.Intent, action ssa.Action, err error) {
 		p.client.countApply(step, action, err)
@@ -63,7 +63,7 @@ func (c *Client) SkipApply(ctx context.Context, plan childplan.SpecApply) (ssa.R
 }
 
 func (c *Client) specOptions(plan childplan.SpecApply) ssa.Options {
-	options := ssa.Options{OnConflict: c.Policy(), Preserve: plan.Preserve, Memo: &c.mem.memo, Key: c.config.Spec}
+	options := ssa.Options{OnConflict: c.Policy(), Preserve: plan.Preserve, Memo: &c.mem.lastResult, Key: c.config.Spec}
 
 	// A plan during a pause ignores a postponed patch of claims, so its conflicts can end with the pause.
 	conflictsDuringPause := c.config.App.Spec.Paused && len(plan.Conflicts) > 0
@@ -90,7 +90,7 @@ func (p *Writer) DryRunApply(ctx context.Context, plan childplan.SpecApply, poli
 // DryRunLater sends the dry run of a later child, whose back-off the caller has checked. If the API server reports conflicts, that
 // child remembers them as after an apply.
 func (p *Writer) DryRunLater(ctx context.Context, later *Client, plan *ssa.Plan) (ssa.Result, error) {
-	options := ssa.Options{OnConflict: later.Policy(), Memo: &later.mem.memo, Key: later.config.Spec, DryRun: true}
+	options := ssa.Options{OnConflict: later.Policy(), Memo: &later.mem.lastResult, Key: later.config.Spec, DryRun: true}
 	result, err := p.client.config.Applier.Execute(ctx, plan, options)
 	if err == nil && result.Action == ssa.Blocked {
 		later.observe(result.Object)

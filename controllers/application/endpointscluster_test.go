@@ -25,8 +25,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// trafficCluster adds real field ownership to the fake server, and a Deployment controller that a test advances step by step.
-type trafficCluster struct {
+// endpointsCluster adds real field ownership to the fake server, and a Deployment controller that a test advances step by step.
+type endpointsCluster struct {
 	testUser
 
 	objects map[string]*fieldserver.Server
@@ -40,10 +40,10 @@ type trafficCluster struct {
 	isOperatorDown bool
 }
 
-// newTrafficCluster returns a cluster in which a spec has rolled out. The arguments are those of apply.
-func newTrafficCluster(t *testing.T, spec ...string) *trafficCluster {
+// newEndpointsCluster returns a cluster in which a spec has rolled out. The arguments are those of apply.
+func newEndpointsCluster(t *testing.T, spec ...string) *endpointsCluster {
 	r, s, _ := newReconciler(t)
-	c := &trafficCluster{
+	c := &endpointsCluster{
 		testUser: testUser{t, r, s},
 		objects: map[string]*fieldserver.Server{
 			"Deployment": fieldserver.New(r.Intents.Types, desired.DeploymentKind.GroupVersionKind),
@@ -58,29 +58,29 @@ func newTrafficCluster(t *testing.T, spec ...string) *trafficCluster {
 	return c
 }
 
-func (c *trafficCluster) must(err error) {
+func (c *endpointsCluster) must(err error) {
 	c.Helper()
 	if err != nil {
 		c.Fatal(err)
 	}
 }
 
-func (c *trafficCluster) deployment() *appsv1.Deployment {
+func (c *endpointsCluster) deployment() *appsv1.Deployment {
 	return c.s.stored["Deployment"].(*appsv1.Deployment).DeepCopy()
 }
 
-func (c *trafficCluster) service() *corev1.Service {
+func (c *endpointsCluster) service() *corev1.Service {
 	return c.s.stored["Service"].(*corev1.Service).DeepCopy()
 }
 
 // apply replaces the spec. Each argument has some of its fields in YAML, and overrides the earlier arguments.
-func (c *trafficCluster) apply(fields ...string) {
+func (c *endpointsCluster) apply(fields ...string) {
 	*c.spec() = v1alpha1.ApplicationSpec{}
 	c.amend(fields...)
 }
 
 // amend is like apply, but keeps the other fields of the spec.
-func (c *trafficCluster) amend(fields ...string) {
+func (c *endpointsCluster) amend(fields ...string) {
 	app := c.s.cached["Application"].(*v1alpha1.Application).DeepCopy()
 	for _, some := range fields {
 		c.must(yaml.UnmarshalStrict([]byte("{"+some+"}"), &app.Spec))
@@ -92,7 +92,7 @@ func (c *trafficCluster) amend(fields ...string) {
 }
 
 // update stores an edited child, as kubectl does.
-func (c *trafficCluster) update(child client.Object) {
+func (c *endpointsCluster) update(child client.Object) {
 	edited, err := runtime.DefaultUnstructuredConverter.ToUnstructured(child)
 	c.must(err)
 	stored, err := runtime.DefaultUnstructuredConverter.ToUnstructured(c.s.stored[kindOf(child)])
@@ -114,7 +114,7 @@ func (c *trafficCluster) update(child client.Object) {
 	c.reportPods()
 }
 
-func (c *trafficCluster) runOperator() {
+func (c *endpointsCluster) runOperator() {
 	if c.isOperatorDown {
 		return
 	}
@@ -129,7 +129,7 @@ func (c *trafficCluster) runOperator() {
 }
 
 // syncChildren is a reconcile without the status, which would take a third of the time.
-func (c *trafficCluster) syncChildren() {
+func (c *endpointsCluster) syncChildren() {
 	app := c.s.cached["Application"].(*v1alpha1.Application)
 	want, err := c.r.Intents.Build(app)
 	c.must(err)
@@ -139,14 +139,14 @@ func (c *trafficCluster) syncChildren() {
 	c.must(err)
 }
 
-func (c *trafficCluster) restartOperator() {
+func (c *endpointsCluster) restartOperator() {
 	c.r.memories.of = nil
 	c.isOperatorDown = false
 	c.runOperator()
 }
 
 // finishRollout lets a new pod become available, and then stops the old pods.
-func (c *trafficCluster) finishRollout() {
+func (c *endpointsCluster) finishRollout() {
 	template := c.deployment().Spec.Template
 	if len(c.available) == 0 || !reflect.DeepEqual(c.available[0], template) {
 		c.available = append(c.available, template)
@@ -157,7 +157,7 @@ func (c *trafficCluster) finishRollout() {
 }
 
 // reportPods writes the status of the Deployment. If no pod of its template is available, one is starting.
-func (c *trafficCluster) reportPods() {
+func (c *endpointsCluster) reportPods() {
 	deployment := c.deployment()
 	status := appsv1.DeploymentStatus{ObservedGeneration: deployment.Generation}
 	for _, pod := range c.available {
@@ -180,7 +180,7 @@ func (c *trafficCluster) reportPods() {
 	c.runOperator()
 }
 
-func (c *trafficCluster) serveApply(
+func (c *endpointsCluster) serveApply(
 	_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, options ...client.ApplyOption,
 ) error {
 	object := applied(c.T, config).DeepCopy()
@@ -217,7 +217,7 @@ func admit(object *unstructured.Unstructured) error {
 }
 
 // publish makes the last write of a child visible to the operator.
-func (c *trafficCluster) publish(kind string) client.Object {
+func (c *endpointsCluster) publish(kind string) client.Object {
 	live, err := c.objects[kind].Live()
 	c.must(err)
 	child := desired.RowOf(kind).Kind.New()
@@ -235,7 +235,7 @@ func (c *trafficCluster) publish(kind string) client.Object {
 	return child
 }
 
-func (c *trafficCluster) store(child client.Object) {
+func (c *endpointsCluster) store(child client.Object) {
 	c.version++
 	child.SetResourceVersion(strconv.Itoa(c.version))
 	c.s.store(child)

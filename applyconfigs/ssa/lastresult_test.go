@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
 
-// memoOf returns the memo, under the key "key", of a plan that needs no request.
-func memoOf(t *testing.T, applier *ssa.Applier, desired runtime.ApplyConfiguration, live client.Object) *ssa.Memo {
+// lastResultOf returns the remembered result, under the key "key", of a plan that needs no request.
+func lastResultOf(t *testing.T, applier *ssa.Applier, desired runtime.ApplyConfiguration, live client.Object) *ssa.Memo {
 	t.Helper()
 	intent, err := applier.Intent(desired)
 	must(t, err)
@@ -19,13 +19,13 @@ func memoOf(t *testing.T, applier *ssa.Applier, desired runtime.ApplyConfigurati
 	if len(plan.Steps) > 0 {
 		t.Fatalf("got %d steps, want none", len(plan.Steps))
 	}
-	memo := &ssa.Memo{}
-	_, err = applier.Execute(t.Context(), plan, ssa.Options{Memo: memo, Key: "key"})
+	last := &ssa.Memo{}
+	_, err = applier.Execute(t.Context(), plan, ssa.Options{Memo: last, Key: "key"})
 	must(t, err)
-	return memo
+	return last
 }
 
-func TestMemoIsCurrentUntilARelevantChangeOfTheObject(t *testing.T) {
+func TestLastResultIsCurrentUntilARelevantChangeOfTheObject(t *testing.T) {
 	applier, conflicting := &ssa.Applier{FieldManager: fieldManager}, desiredDeployment()
 	conflicting.Spec.WithMinReadySeconds(10)
 	for _, c := range changes {
@@ -33,18 +33,18 @@ func TestMemoIsCurrentUntilARelevantChangeOfTheObject(t *testing.T) {
 			changed := liveDeployment()
 			c.change(changed)
 
-			result, current := applier.Recall(memoOf(t, applier, desiredDeployment(), as(liveDeployment())), "key", as(changed))
+			result, current := applier.Recall(lastResultOf(t, applier, desiredDeployment(), as(liveDeployment())), "key", as(changed))
 			if result.Action != ssa.Unchanged {
 				t.Errorf("no-op: got action %s, want %s", result.Action, ssa.Unchanged)
 			}
 			if !result.Exact {
 				t.Error("no-op: Exact = false, want true")
 			}
-			if want := !c.wantNoticed.exactMemo; current != want {
+			if want := !c.wantNoticed.exactResult; current != want {
 				t.Errorf("no-op: current = %t, want %t", current, want)
 			}
 
-			result, current = applier.Recall(memoOf(t, applier, conflicting, as(liveDeployment())), "key", as(changed))
+			result, current = applier.Recall(lastResultOf(t, applier, conflicting, as(liveDeployment())), "key", as(changed))
 			if result.Action != ssa.Blocked {
 				t.Errorf("conflict: got action %s, want %s", result.Action, ssa.Blocked)
 			}
@@ -60,17 +60,17 @@ func TestMemoIsCurrentUntilARelevantChangeOfTheObject(t *testing.T) {
 
 func TestRecallReturnsNothingWithoutAMatchingResult(t *testing.T) {
 	applier := &ssa.Applier{FieldManager: fieldManager}
-	filled := memoOf(t, applier, desiredDeployment(), liveDeployment())
+	filled := lastResultOf(t, applier, desiredDeployment(), liveDeployment())
 	for name, c := range map[string]struct {
-		memo *ssa.Memo
+		last *ssa.Memo
 		key  string
 		live client.Object
 	}{
-		"empty memo":     {&ssa.Memo{}, "", liveDeployment()},
+		"empty last":     {&ssa.Memo{}, "", liveDeployment()},
 		"other key":      {filled, "other", liveDeployment()},
 		"deleted object": {filled, "key", nil},
 	} {
-		if result, current := applier.Recall(c.memo, c.key, c.live); current || result.Action != "" {
+		if result, current := applier.Recall(c.last, c.key, c.live); current || result.Action != "" {
 			t.Errorf("%s: got action %q and current %t, want neither", name, result.Action, current)
 		}
 	}

@@ -37,54 +37,54 @@ type Memo struct {
 // expire keeps the result as the last known one, but makes Recall report it as not current.
 func (m *Memo) expire() { clear(m.live[:]) }
 
-// maxConflicts bounds the memory of a memo. A result with more conflicts is not stored, unless computing it again would
+// maxConflicts bounds the size of a remembered result. A result with more conflicts is not stored, unless computing it again would
 // take a request.
 const maxConflicts = 64
 
-// Recall returns the result that a memo has for a key. If it is current for live, the caller need neither build nor plan the desired state.
+// Recall returns the remembered result for a key. If it is current for live, the caller need neither build nor plan the desired state.
 // A result that is not current is the last known one. It has no Action if there is none, or if the last request was rejected.
-func (a *Applier) Recall(memo *Memo, key string, live client.Object) (result Result, current bool) {
-	if memo.key == "" || memo.key != key || !exists(live) {
+func (a *Applier) Recall(last *Memo, key string, live client.Object) (result Result, current bool) {
+	if last.key == "" || last.key != key || !exists(live) {
 		return Result{}, false
 	}
-	result = Result{Action: memo.action, Object: live, Conflicts: memo.conflicts, Remaining: ownership.UpToDate(), Exact: memo.metadata != nil}
-	if memo.remaining != nil {
-		result.Remaining = *memo.remaining
+	result = Result{Action: last.action, Object: live, Conflicts: last.conflicts, Remaining: ownership.UpToDate(), Exact: last.metadata != nil}
+	if last.remaining != nil {
+		result.Remaining = *last.remaining
 	}
-	if memo.version != "" && memo.version != live.GetResourceVersion() {
+	if last.version != "" && last.version != live.GetResourceVersion() {
 		return result, false
 	}
-	return result, memo.live == a.digest(live, memo.metadata)
+	return result, last.live == a.digest(live, last.metadata)
 }
 
 // remember stores a result. An apply is idempotent, so repeating it on its own result would change nothing.
-func (a *Applier) remember(memo *Memo, key string, plan *Plan, result Result) {
-	*memo = Memo{}
+func (a *Applier) remember(last *Memo, key string, plan *Plan, result Result) {
+	*last = Memo{}
 	if len(result.Conflicts) > maxConflicts && !slices.ContainsFunc(result.Conflicts, func(c ownership.Conflict) bool { return c.Refused }) {
 		return
 	}
-	*memo = Memo{key: key, action: Unchanged, conflicts: result.Conflicts}
+	*last = Memo{key: key, action: Unchanged, conflicts: result.Conflicts}
 	if result.Action == Blocked {
-		memo.action = Blocked
+		last.action = Blocked
 	}
 	if !result.Remaining.Empty() {
-		memo.remaining = new(result.Remaining)
+		last.remaining = new(result.Remaining)
 	}
 	if result.Exact {
-		memo.metadata = metadataKeys(plan.Desired)
+		last.metadata = metadataKeys(plan.Desired)
 	}
 
 	// Without managedFields, only the resourceVersion shows a change of ownership.
 	object := result.Object
 	isCreatedWithoutOwners := result.Action == Created && len(object.GetManagedFields()) == 0
 	if planner.OwnersUnknown(plan) || isCreatedWithoutOwners {
-		memo.version = object.GetResourceVersion()
+		last.version = object.GetResourceVersion()
 	}
 	if planner.OwnersUnknown(plan) && len(plan.Live.GetManagedFields()) == 0 { // the next live object comes from the same cache
 		object = object.DeepCopyObject().(client.Object)
 		object.SetManagedFields(nil)
 	}
-	memo.live = a.digest(object, memo.metadata)
+	last.live = a.digest(object, last.metadata)
 }
 
 // metadataKeys returns the keys of the desired labels and annotations. The result is never nil.
@@ -111,32 +111,32 @@ func keyOf(desired *ownership.Intent, o Options) (string, error) {
 	return fmt.Sprintf("%x/%d", hash.Sum(nil), o.OnConflict), nil
 }
 
-// maxMemos bounds the memos of an Applier.
-const maxMemos = 10_000
+// maxResults bounds the number of results that an Applier remembers.
+const maxResults = 10_000
 
-// memos are the memos that Apply uses by default, by object. Only results that a local comparison cannot reproduce are kept.
-type memos struct {
+// resultCache has the last result of Apply for each object. Only results that a local comparison cannot reproduce are kept.
+type resultCache struct {
 	once  sync.Once
 	cache *lru.Cache
 }
 
-// of returns a copy of the memo of an object.
-func (m *memos) of(live client.Object) *Memo {
-	m.once.Do(func() { m.cache = lru.New(maxMemos) })
-	var memo Memo
+// of returns a copy of the last result for an object.
+func (c *resultCache) of(live client.Object) *Memo {
+	c.once.Do(func() { c.cache = lru.New(maxResults) })
+	var last Memo
 	if live != nil {
-		kept, _ := m.cache.Get(identityOf(live))
-		memo, _ = kept.(Memo)
+		kept, _ := c.cache.Get(identityOf(live))
+		last, _ = kept.(Memo)
 	}
-	return &memo
+	return &last
 }
 
-func (m *memos) keep(result Result, memo *Memo) {
-	m.once.Do(func() { m.cache = lru.New(maxMemos) })
-	if memo.remaining != nil || len(memo.conflicts) > 0 || memo.version != "" {
-		m.cache.Add(identityOf(result.Object), *memo)
+func (c *resultCache) keep(result Result, last *Memo) {
+	c.once.Do(func() { c.cache = lru.New(maxResults) })
+	if last.remaining != nil || len(last.conflicts) > 0 || last.version != "" {
+		c.cache.Add(identityOf(result.Object), *last)
 	} else {
-		m.cache.Remove(identityOf(result.Object))
+		c.cache.Remove(identityOf(result.Object))
 	}
 }
 

@@ -50,7 +50,7 @@ var portChanges = []portChange{
 type fate struct {
 	name string
 	// prepare precedes the release, and mistake is a part of its spec.
-	prepare func(*trafficCluster)
+	prepare func(*endpointsCluster)
 	mistake string
 }
 
@@ -68,7 +68,7 @@ var fates = []fate{
 // secondEvent follows the second release, before a new pod is available.
 type secondEvent struct {
 	name   string
-	happen func(*trafficCluster)
+	happen func(*endpointsCluster)
 }
 
 func secondEvents(change portChange) []secondEvent {
@@ -82,43 +82,43 @@ func secondEvents(change portChange) []secondEvent {
 			pod.Spec.Containers[0].Ports[0].ContainerPort = 90
 			pod.Spec.Containers[0].Args = []string{"90"}
 		})},
-		{"hotfixes of both children", func(c *trafficCluster) {
+		{"hotfixes of both children", func(c *endpointsCluster) {
 			annotateService(c)
 			scaleDeployment(c)
 		}},
 		{"rollout restart", restartPods},
 		{"rollout undo", undoRollout},
-		{"reverted spec", func(c *trafficCluster) { c.apply(firstRelease, change.before) }},
-		{"rejected spec", func(c *trafficCluster) { c.amend(invalidDeployment) }},
-		{"unbuildable spec", func(c *trafficCluster) { c.amend(unbuildable) }},
-		{"third port", func(c *trafficCluster) { c.amend(thirdPort) }},
-		{"rejected third port", func(c *trafficCluster) { c.amend(thirdPort, invalidDeployment) }},
-		{"pause", func(c *trafficCluster) { c.amend("paused: true") }},
+		{"reverted spec", func(c *endpointsCluster) { c.apply(firstRelease, change.before) }},
+		{"rejected spec", func(c *endpointsCluster) { c.amend(invalidDeployment) }},
+		{"unbuildable spec", func(c *endpointsCluster) { c.amend(unbuildable) }},
+		{"third port", func(c *endpointsCluster) { c.amend(thirdPort) }},
+		{"rejected third port", func(c *endpointsCluster) { c.amend(thirdPort, invalidDeployment) }},
+		{"pause", func(c *endpointsCluster) { c.amend("paused: true") }},
 	}
 }
 
-func doNothing(*trafficCluster) {}
+func doNothing(*endpointsCluster) {}
 
-func scaleDeployment(c *trafficCluster) {
+func scaleDeployment(c *endpointsCluster) {
 	deployment := c.deployment()
 	deployment.Spec.Replicas = new(int32(3))
 	c.update(deployment)
 }
 
-func annotateService(c *trafficCluster) {
+func annotateService(c *endpointsCluster) {
 	service := c.service()
 	service.Annotations["timeout"] = "60"
 	c.update(service)
 }
 
-func redirectService(c *trafficCluster) {
+func redirectService(c *endpointsCluster) {
 	service := c.service()
 	service.Spec.Selector = map[string]string{"role": "standby"}
 	c.update(service)
 }
 
-func editPods(edit func(*corev1.PodTemplateSpec)) func(*trafficCluster) {
-	return func(c *trafficCluster) {
+func editPods(edit func(*corev1.PodTemplateSpec)) func(*endpointsCluster) {
+	return func(c *endpointsCluster) {
 		deployment := c.deployment()
 		edit(&deployment.Spec.Template)
 		c.update(deployment)
@@ -129,7 +129,7 @@ var restartPods = editPods(func(pod *corev1.PodTemplateSpec) {
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, "kubectl.kubernetes.io/restartedAt", "2026-01-01T00:00:00Z")
 })
 
-func undoRollout(c *trafficCluster) {
+func undoRollout(c *endpointsCluster) {
 	if len(c.previous.Spec.Containers) > 0 {
 		editPods(c.previous.DeepCopyInto)(c)
 	}
@@ -142,7 +142,7 @@ const (
 	operatorIsDown   = "operator is down"
 )
 
-type trafficStory struct {
+type endpointsStory struct {
 	change   portChange
 	fate     fate
 	event    secondEvent
@@ -150,7 +150,7 @@ type trafficStory struct {
 	policy   string
 }
 
-func trafficStories() (stories []trafficStory) {
+func endpointsStories() (stories []endpointsStory) {
 	for _, change := range portChanges {
 		for _, fate := range fates {
 			events := secondEvents(change)
@@ -159,10 +159,10 @@ func trafficStories() (stories []trafficStory) {
 			}
 			for _, event := range events {
 				for _, operator := range []string{operatorRuns, operatorRestarts, operatorIsDown} {
-					stories = append(stories, trafficStory{change, fate, event, operator, "Abort"})
+					stories = append(stories, endpointsStory{change, fate, event, operator, "Abort"})
 				}
 				if fate.name == "released" {
-					stories = append(stories, trafficStory{change, fate, event, operatorRuns, "Yield"})
+					stories = append(stories, endpointsStory{change, fate, event, operatorRuns, "Yield"})
 				}
 			}
 		}
@@ -170,17 +170,17 @@ func trafficStories() (stories []trafficStory) {
 	return stories
 }
 
-func (s trafficStory) parts() []string {
+func (s endpointsStory) parts() []string {
 	return []string{s.change.name, s.fate.name, s.event.name, s.operator, s.policy}
 }
 
 // has reports whether one of the names is a part of the story.
-func (s trafficStory) has(names ...string) bool {
+func (s endpointsStory) has(names ...string) bool {
 	return sets.New(s.parts()...).HasAny(names...)
 }
 
 // play tells the story in a cluster that runs the first release.
-func (s trafficStory) play(c *trafficCluster) {
+func (s endpointsStory) play(c *endpointsCluster) {
 	s.fate.prepare(c)
 	c.apply(firstRelease, secondRelease, s.change.after, s.fate.mistake, "conflictPolicy: "+s.policy)
 	s.event.happen(c)
