@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -57,6 +58,24 @@ var _ = Describe("A Service that selects a main and a canary Deployment", withCo
 		Entry("for a named Service", "web-canary", "deployment/web service/web"),
 		Entry("for a file that lacks the canary", "--filename=FILE", "web-canary"),
 	)
+
+	It("is refused by adopt if the file was converted without the canary", func(ctx SpecContext) {
+		mustKubectl(ctx, "apply", "--filename="+writeFile(stable+canary+service))
+		converted := succeeds(ctx, "import", "--filename="+writeFile(stable+service))
+		adopt(ctx, "web")
+		mustKubectl(ctx, "apply", "--filename="+writeFile(converted))
+
+		refused := plugin(ctx, "adopt", "web", "--yes")
+		Expect(refused.code).To(Equal(1))
+		Expect(refused.stdout + refused.stderr).To(ContainSubstring("service/web also serves deployment/web-canary"))
+
+		By("following the advice, and retiring the main Application")
+		corrected := regexp.MustCompile(`(?m)^  (expose|service\w*|deletionPolicy):.*\n(   .*\n)*`).ReplaceAllString(converted, "")
+		mustKubectl(ctx, "apply", "--filename="+writeFile(corrected))
+		succeeds(ctx, "wait", "web", "--stable-for=0")
+		mustKubectl(ctx, "delete", "appl/web", "--cascade=foreground")
+		Eventually(ctx, servedPods).Should(ConsistOf(HavePrefix("web-canary-")))
+	})
 
 	It("is named as a part of the main Application if the canary comes after the adoption", func(ctx SpecContext) {
 		mustKubectl(ctx, "apply", "--filename="+writeFile(stable+service))

@@ -50,3 +50,16 @@ func TestServiceThatServesAnotherWorkloadStaysOutside(t *testing.T) {
 		}
 	}
 }
+
+func TestServiceOfAnApplicationWithTheDefaultSelectorStaysOutside(t *testing.T) {
+	stdout, stderr := mustRun(t, `---
+{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {image: a}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: canary}, spec: {selector: {matchLabels: {app: web, track: canary}},
+  template: {metadata: {labels: {app: web, track: canary}}, spec: {containers: [{name: app, image: a}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+`, "-f-")
+	expectNoText(t, "stdout", stdout, "expose:")
+	expectText(t, "stderr", stderr, "it serves several workloads (deployment/canary, deployment/web)")
+}

@@ -2,6 +2,7 @@ package importing
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,9 +13,12 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/childplan/adoption"
 )
 
 // workloadKinds run pods that need their Service for good. A Job does not, although it often has the labels of a Deployment.
@@ -39,7 +43,11 @@ func (o *Objects) addWorkload(object *unstructured.Unstructured) {
 	case slices.Contains(workloadKinds, kind):
 		o.workloads = append(o.workloads, workload{object, ReferenceTo(object), podLabels(object)})
 	case kind == appobject.Application.GroupVersionKind():
-		pods := labels.Merge(labelsAt(object, "spec", "selector", "matchLabels"), labelsAt(object, "spec", "podLabels"))
+		selected := labelsAt(object, "spec", "selector", "matchLabels")
+		if len(selected) == 0 {
+			selected = v1alpha1.SelectorLabels(object.GetName())
+		}
+		pods := labels.Merge(selected, labelsAt(object, "spec", "podLabels"))
 		o.workloads = append(o.workloads, workload{object, "deployment/" + object.GetName(), pods})
 	}
 }
@@ -102,6 +110,22 @@ func (s *Source) workloadsOf(service *unstructured.Unstructured) (references []s
 	}
 	slices.Sort(references)
 	return slices.Compact(references) // both the files and the cluster may have a workload
+}
+
+// CheckOwnService fails if an Application would adopt a Service that another workload needs. A restored Service was its own before.
+func CheckOwnService(ctx context.Context, c *kube.Client, s *snapshot.State) error {
+	service, err := s.Child(appobject.Service)
+	if err != nil || service.Intent == nil || service.Live == nil || service.IsAdopted() || adoption.LooksRestored(service.Live, s.App) {
+		return nil //nolint:nilerr // the Application has no Service
+	}
+	source := &Source{deployment: service.Live, neighbours: &Objects{}}
+	source.neighbours.listWorkloads(ctx, c)
+	others := slices.DeleteFunc(source.workloadsOf(service.Live), func(reference string) bool { return reference == "deployment/"+s.App.Name })
+	if len(others) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s also serves %s, and retiring the Application must not delete it: keep the Service's manifest, "+
+		"and remove expose and the Service's other fields from the Application", service.Reference(), words.JoinFirst(others))
 }
 
 func selectorOf(service *unstructured.Unstructured) labels.Selector {
