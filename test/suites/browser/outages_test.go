@@ -80,6 +80,15 @@ func outages(t *testing.T, w *world, browser context.Context) {
 		// The quiet page has had no news for longer than the suspended one, and must have stayed live.
 		expect(t, quiet, `String(!!window.failed)`, "false")
 	})
+	t.Run("a list of Events that hangs", func(t *testing.T) {
+		t.Parallel()
+		proxy, address := w.uiBehindProxy(t)
+		tabs := openPages(t, browser, address, "calm")
+		proxy.Add(faultproxy.Match{Verbs: []string{"list"}, Resource: "events"}, faultproxy.Hang(time.Hour))
+		do(t, tabs.detail, chromedp.WaitVisible(chromedp.CSS(".trouble")))
+		expect(t, tabs.detail, `String(!!document.querySelector(".failure"))`, "false")
+		expect(t, tabs.detail, `String(document.body.innerText.includes("Synced"))`, "true")
+	})
 	t.Run("an API server that hangs", func(t *testing.T) {
 		t.Parallel()
 		proxy, address := w.uiBehindProxy(t)

@@ -147,7 +147,11 @@ func (s *server) application(ctx context.Context, c *kube.Client, from *source) 
 		return page.Page{}, err
 	}
 	from.kinds.Add(found)
-	detailsErr := found.ReadDetails(ctx, c)
+
+	// The API server has answered, so a slow list of Events costs only those details.
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	detailsErr := found.ReadDetails(ctx, from.client)
 	app, err := page.Of(s.target(c.Namespace), found, s.redact)
 	p := page.Page{Applications: []page.Application{app}, Redacted: s.redact, Trouble: errors.Join(found.Err(), detailsErr, err, found.Incomplete)}
 	for _, child := range owners.Children(found) {
