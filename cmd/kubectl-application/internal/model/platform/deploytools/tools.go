@@ -111,7 +111,8 @@ var (
 	// Kubectl is kubectl apply --server-side. IsClientSide recognises the other kind of apply.
 	Kubectl = &Tool{Name: "kubectl", Manager: kube.KubectlManager, migratesUpdates: []string{ClientSideManager}, MigratesLate: true}
 
-	// table has all known tools. A new tool needs only its entry here.
+	// table has all known tools. A new tool needs its entry here. One that undoes edits in the cluster
+	// also needs a case in fieldmanager.OfGitOpsTool, for the operator.
 	table = []*Tool{Helm, ArgoCD, Flux, FluxHelm, Kubectl}
 )
 
