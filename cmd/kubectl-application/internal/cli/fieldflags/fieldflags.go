@@ -92,7 +92,7 @@ func (f *Flags) selectedObject() (appobject.ID, error) {
 	}
 	var matching []appobject.ID
 	var reason error
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		if object.Row().IsOptional() && len(matching) > 0 {
 			break
 		}

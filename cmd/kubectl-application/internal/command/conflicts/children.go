@@ -16,7 +16,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fileconflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
@@ -75,7 +74,7 @@ func estimateChildren(ctx context.Context, c *kube.Client, live, manifest *unstr
 		return nil, err
 	}
 	readChild := snapshot.NewChildReader(c, app, next)
-	for _, id := range children.Objects {
+	for _, id := range appobject.Children {
 		child, err := readChild(ctx, id)
 		if err != nil {
 			return nil, err
@@ -127,7 +126,7 @@ func dropKnownYields(outcome *operatorapply.Outcome, current *unstructured.Unstr
 // mayHaveChildren is false if no object has the name of a child. A first installation then needs no dry run, which would
 // fail if the namespace is new too.
 func mayHaveChildren(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) bool {
-	return slices.ContainsFunc(children.Objects, func(child appobject.ID) bool {
+	return slices.ContainsFunc(appobject.Children, func(child appobject.ID) bool {
 		live, err := snapshot.ReadObject(ctx, c, application, child)
 		if err != nil {
 			return !apierrors.IsNotFound(err) && !kube.IsAbsentKind(err)

@@ -145,11 +145,11 @@ func FuzzFind(f *testing.F) {
 			FieldsV1:    metav1.NewFieldsV1(fields),
 		}))
 
-		found, err := conflicts.WithResolutions(shell.Target{Namespace: child.App.Namespace}, &snapshot.State{
+		found, err := conflicts.WithCheckedResolutions(shell.Target{Namespace: child.App.Namespace}, &snapshot.State{
 			App:         child.App,
 			Application: conflictstest.Application(t, conflictstest.Spec),
 			Children:    []*children.Child{child},
-		})
+		}, nil)
 		if err != nil {
 			return // a malformed entry may be rejected
 		}

@@ -31,16 +31,11 @@ func LabelsFor(tree *fieldtree.Tree, now time.Time) Labels {
 
 // Owner renders one owner as "NAME (OPERATION[ SUBRESOURCE][ VERSION][, AGE])".
 func (l Labels) Owner(entry managedfields.Entry) string {
-	return Name(entry.Name) + " " + l.Details(entry)
-}
-
-// Details returns the parenthesized part of the label that Owner returns.
-func (l Labels) Details(entry managedfields.Entry) string {
 	details := l.How(entry)
-	if age := l.Age(entry); age != "" {
-		details += ", " + age
+	if !entry.Time.IsZero() {
+		details += ", " + duration.HumanDuration(max(0, l.Now.Sub(entry.Time.Time)))
 	}
-	return "(" + details + ")"
+	return Name(entry.Name) + " (" + details + ")"
 }
 
 // How returns an entry's operation, followed by its subresource, if any, and by its API version if that differs from
@@ -54,14 +49,6 @@ func (l Labels) How(entry managedfields.Entry) string {
 		words = append(words, Name(entry.APIVersion))
 	}
 	return strings.Join(words, " ")
-}
-
-// Age returns how long ago the entry changed, or "" if the entry has no time.
-func (l Labels) Age(entry managedfields.Entry) string {
-	if entry.Time == nil || entry.Time.IsZero() {
-		return ""
-	}
-	return duration.HumanDuration(max(0, l.Now.Sub(entry.Time.Time)))
 }
 
 // Name returns the name of a manager, quoted if it is empty, equals Nobody or has unusual characters. The API server

@@ -22,9 +22,6 @@ import (
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
 )
 
-// Objects are the children that an Application can have, in the order in which the operator applies them.
-var Objects = appobject.Children
-
 // Child pairs the desired state of one child of an Application with its live object.
 type Child struct {
 	Object appobject.ID

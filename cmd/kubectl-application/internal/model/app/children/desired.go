@@ -3,7 +3,6 @@ package children
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,7 +30,7 @@ func DesiredOf(app *v1alpha1.Application) *Desired {
 
 // Intent returns the operator's intent for a child, or nil if the spec does not ask for that child.
 func (d *Desired) Intent(object appobject.ID) (*ownership.Intent, error) {
-	if !slices.Contains(Objects, object) {
+	if !object.IsChild() {
 		return nil, fmt.Errorf("%s is not a child of an Application", object)
 	}
 	if row := object.Row(); row.IsOptional() && !row.Wanted(d.app) {

@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 )
 
 // Configurations returns the apply configurations of an Application's children, the Deployment first. They have no
@@ -11,7 +12,7 @@ import (
 func Configurations(app *v1alpha1.Application) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	want := DesiredOf(app)
-	for _, object := range Objects {
+	for _, object := range appobject.Children {
 		intent, err := want.Intent(object)
 		if err != nil {
 			return nil, err

@@ -61,7 +61,7 @@ func Load(ctx context.Context, c *kube.Client, application *unstructured.Unstruc
 	if err != nil {
 		return nil, err
 	}
-	named := slices.DeleteFunc(slices.Clone(children.Objects), func(object appobject.ID) bool { return hasUnknownName(object, unread) })
+	named := slices.DeleteFunc(slices.Clone(appobject.Children), func(object appobject.ID) bool { return hasUnknownName(object, unread) })
 	read := kube.Concurrently(named, func(object appobject.ID) (*unstructured.Unstructured, error) {
 		return readLive(ctx, c, application, object)
 	})

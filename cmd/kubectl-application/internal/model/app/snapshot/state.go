@@ -87,7 +87,7 @@ func of(
 	if isMalformed {
 		s.Invalid = s.Incomplete
 	}
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		if hasUnknownName(object, unread) {
 			s.Unreadable[object] = s.Incomplete
 			continue
@@ -177,7 +177,7 @@ func (s *State) Err() error { return s.JoinErr(nil) }
 
 // JoinErr adds the errors of Err to those of other Applications. An error that they share, such as a failed list, appears once.
 func (s *State) JoinErr(failed error) error {
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		if err := s.Unreadable[object]; err != nil && !errors.Is(failed, err) {
 			failed = errors.Join(failed, err)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -289,7 +290,7 @@ func adviceForUnsetField(child *children.Child, path fieldpath.Path) string {
 // TakeSelected calls Take for each object with selected fields.
 func TakeSelected(s *snapshot.State, selection *children.Selection) ([]*Change, error) {
 	var changes []*Change
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		child, err := s.Child(object)
 		if err != nil {
 			return nil, err

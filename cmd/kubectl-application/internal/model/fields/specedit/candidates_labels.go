@@ -26,7 +26,7 @@ func sharers(child *children.Child, source desired.Source) (others []appobject.I
 	if !managedfields.IsWithin(source.Path, commonLabelsPath) {
 		return nil
 	}
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		other, exists := child.Sources().Of(object.GroupVersionKind().Kind, labelPath(source))
 		if object != child.Object && exists && object.Row().Wanted(child.App) && other.Path.Equals(source.Path) {
 			others = append(others, object)

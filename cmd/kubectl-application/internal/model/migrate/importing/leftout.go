@@ -78,7 +78,7 @@ func leftOutNote(object *unstructured.Unstructured, reason string) conversion.No
 func (p *Plan) compareMetadata(app *v1alpha1.Application) {
 	wanted := children.DesiredOf(app)
 	for _, object := range p.included {
-		id := children.Objects[slices.IndexFunc(children.Objects, func(id appobject.ID) bool { return id.GroupVersionKind().Kind == object.GetKind() })]
+		id := appobject.Children[slices.IndexFunc(appobject.Children, func(id appobject.ID) bool { return id.GroupVersionKind().Kind == object.GetKind() })]
 		intent, err := wanted.Intent(id)
 		if err != nil || intent == nil { // the conversion has validated the spec
 			continue

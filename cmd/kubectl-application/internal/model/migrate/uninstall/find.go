@@ -18,7 +18,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 )
 
@@ -52,7 +52,7 @@ func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
 // while it can look up their owner, so they would stay once the CRD is removed.
 func abandonedChildren(ctx context.Context, c *kube.Client, existing sets.Set[types.UID]) ([]Loss, error) {
 	found := map[client.ObjectKey]Loss{}
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		err := kube.Pages(ctx, c, object.GroupVersionKind(), func(page *metav1.PartialObjectMetadataList) error {
 			for _, child := range page.Items {
 				owner := metav1.GetControllerOfNoCopy(&child)

@@ -153,7 +153,7 @@ func TestProtectionsFollowTheTrackingMarks(t *testing.T) {
 				if !strings.Contains(warning, c.warning) {
 					t.Errorf("got the warning %q, want it to contain %q", warning, c.warning)
 				}
-				if len(p.Deployer().Leaving()) == 0 {
+				if len(p.Deployer().Leaving) == 0 {
 					t.Errorf("there is no advice for leaving %s", p.Deployer().Manager)
 				}
 			}

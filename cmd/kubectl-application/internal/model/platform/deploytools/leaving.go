@@ -10,10 +10,6 @@ func (p Protection) Deployer() *Tool {
 	return p.Tool
 }
 
-// Leaving describes the edits that the tool's source needs after an adoption, and the actions that still delete the
-// adopted objects. The sentences call those objects "them".
-func (t *Tool) Leaving() []string { return t.leaving }
-
 // HelmPage is the manual's page on moving a chart so that all its values keep working.
 const HelmPage = "deploy/docs/adopt-helm.md"
 

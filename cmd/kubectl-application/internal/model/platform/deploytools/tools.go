@@ -17,6 +17,9 @@ type Tool struct {
 	Manager string
 	// Forces is set if it always applies with force, so that it overwrites a conflicting field instead of failing.
 	Forces bool
+	// Leaving describes the edits that its source needs after an adoption, and the actions that still delete the adopted
+	// objects. The sentences call those objects "them". A tool with keep annotations needs them.
+	Leaving []string
 
 	// hook is the annotation of the manifests that it creates anew for an event of a release, instead of applying them.
 	hook string
@@ -33,8 +36,6 @@ type Tool struct {
 	// keep has the annotations that stop it from deleting an object whose manifest has left its source. It is empty if the
 	// tool deletes nothing itself.
 	keep []keepAnnotation
-	// leaving has the sentences of Leaving. A tool with keep annotations needs them.
-	leaving []string
 
 	// migratesUpdates are the managers whose Update entries it folds into its own entry before it applies.
 	migratesUpdates []string
@@ -71,7 +72,7 @@ var (
 		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy},
 		keep:            []keepAnnotation{{key: helmResourcePolicyKey, value: "keep"}},
-		leaving:         leavingHelm,
+		Leaving:         leavingHelm,
 		migratesUpdates: []string{"helm"},
 	}
 	// ArgoCD can track by a label of any name, so only its field manager may reveal it.
@@ -86,7 +87,7 @@ var (
 			{key: argoCDSyncOptionsKey, value: "Prune=false,Delete=false", isList: true},
 			{key: argoCDCompareOptionsKey, value: "IgnoreExtraneous", isList: true},
 		},
-		leaving:         leavingArgoCD,
+		Leaving:         leavingArgoCD,
 		migratesUpdates: []string{"argocd-controller", ClientSideManager}, MigratesLate: true, migratesEarly: ClientSideManager,
 	}
 	// Flux is Flux's kustomize-controller.
@@ -96,7 +97,7 @@ var (
 		marks:  []string{fieldmanager.FluxKustomizationLabel}, managerIsMark: true,
 		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
 		keep:            []keepAnnotation{{key: fluxPruneKey, value: "disabled"}},
-		leaving:         leavingFlux,
+		Leaving:         leavingFlux,
 		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
 		MigratesLate: true, // its first apply is a dry run
 	}
@@ -105,7 +106,7 @@ var (
 		Name: "Flux", Manager: "helm-controller", hook: helmHook, correctsDrift: true,
 		marks:           []string{helmReleaseMark},
 		adds:            []string{helmMarks, v1alpha1.LabelManagedBy, "helm.toolkit.fluxcd.io/"},
-		leaving:         leavingFluxHelm,
+		Leaving:         leavingFluxHelm,
 		migratesUpdates: []string{"helm-controller"},
 	}
 	// Kubectl is kubectl apply --server-side. IsClientSide recognises the other kind of apply.

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/planner"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/controllers/childplan"
@@ -44,7 +45,7 @@ func Children(
 	readChild := snapshot.NewChildReader(c, app, application)
 	for i, row := range desired.Table {
 		outcome, err := Child(ctx, c, func() (*children.Child, error) {
-			return readChild(ctx, children.Objects[i])
+			return readChild(ctx, appobject.Children[i])
 		})
 		if outcome != nil || err != nil {
 			all = append(all, candidate{row: row, outcome: outcome, err: err})
@@ -155,7 +156,7 @@ func (o *Outcome) isInvalid(err error) bool {
 
 // FormerChildren returns a deletion for each child that app renames, compared with the stored Application. It sends no dry run.
 func FormerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (former []*Outcome, err error) {
-	for _, object := range children.Objects {
+	for _, object := range appobject.Children {
 		if stored == nil || object.Name(stored) == object.Name(app) {
 			continue
 		}

@@ -159,7 +159,7 @@ func ConflictsOf(t *testing.T, application *unstructured.Unstructured, all ...*c
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := conflicts.WithResolutions(shell.Target{Namespace: app.Namespace}, &snapshot.State{App: app, Application: application, Children: all})
+	found, err := conflicts.WithCheckedResolutions(shell.Target{Namespace: app.Namespace}, &snapshot.State{App: app, Application: application, Children: all}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
