@@ -49,12 +49,7 @@ func (c *Child) LeftoversBeyond(defaulted *unstructured.Unstructured) []fieldpat
 // RemovableParts is like [Child.PartsOf], but omits the fields with which tools restart the pods, and the parts that
 // contain a field of inUse.
 func (c *Child) RemovableParts(fields, inUse *fieldpath.Set) []fieldpath.Path {
-	removable := fieldpath.NewSet()
-	for path := range fields.Leaves().All() {
-		if deploytools.Rewriter(path) == "" {
-			removable.Insert(path.Copy())
-		}
-	}
+	removable := managedfields.Select(fields.Leaves(), func(path fieldpath.Path) bool { return deploytools.Rewriter(path) == "" })
 	return slices.DeleteFunc(c.PartsOf(removable), func(part fieldpath.Path) bool { return managedfields.Holds(inUse, part) })
 }
 

@@ -56,30 +56,20 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 // removedFields returns the fields in extra that have no owner left once the operator releases them. It omits the
 // replica count, which is handed over.
 func removedFields(child *children.Child, extra *fieldpath.Set) *fieldpath.Set {
-	lost, managed := fieldpath.NewSet(), entriesOf(child)
-	extra.Leaves().Iterate(func(path fieldpath.Path) {
+	managed := entriesOf(child)
+	return managedfields.Select(extra.Leaves(), func(path fieldpath.Path) bool {
 		isShared := slices.ContainsFunc(managed.Owners(path), func(owner managedfields.Entry) bool { return isOther(owner.Manager) })
-		if !isShared && !path.Equals(fieldpath.MakePathOrDie("spec", "replicas")) {
-			lost.Insert(path.Copy())
-		}
+		return !isShared && !path.Equals(fieldpath.MakePathOrDie("spec", "replicas"))
 	})
-	return lost
 }
 
 // fieldsOf returns the leaves of a set without the keys of list items. An item of which the set has only keys is
 // returned as the item.
 func fieldsOf(set *fieldpath.Set) *fieldpath.Set {
-	fields, items := fieldpath.NewSet(), []fieldpath.Path{}
-	set.Leaves().Iterate(func(path fieldpath.Path) {
-		if ownership.IsKey(path) {
-			items = append(items, path[:len(path)-1].Copy())
-			return
-		}
-		fields.Insert(path.Copy())
-	})
-	for _, item := range items {
-		if !managedfields.Holds(fields, item) {
-			fields.Insert(item)
+	fields := ownership.WithoutKeys(set.Leaves())
+	for path := range set.Leaves().All() {
+		if item := path[:len(path)-1]; ownership.IsKey(path) && !managedfields.Holds(fields, item) {
+			fields.Insert(item.Copy())
 		}
 	}
 	return fields

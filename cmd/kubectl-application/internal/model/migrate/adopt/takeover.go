@@ -109,34 +109,27 @@ func (t *Takeover) ManagedFields() ([]metav1.ManagedFieldsEntry, error) {
 // matchingFields returns the fields that have the same value in both objects, and the maps and list items that both
 // objects have.
 func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstructured) *fieldpath.Set {
-	matching := fieldpath.NewSet()
-	fields.Iterate(func(path fieldpath.Path) {
-		value, isParent := ownership.ValueAt(defaulted.Object, path), !managedfields.Inside(fields, path).Empty()
+	return managedfields.Select(fields, func(path fieldpath.Path) bool {
+		value := ownership.ValueAt(defaulted.Object, path)
 		if value == nil {
-			return
+			return false
 		}
-		if isParent || reflect.DeepEqual(value, ownership.ValueAt(live.Object, path)) {
-			matching.Insert(path.Copy())
-		}
+		isParent := !managedfields.Inside(fields, path).Empty()
+		return isParent || reflect.DeepEqual(value, ownership.ValueAt(live.Object, path))
 	})
-	return matching
 }
 
 // emptyFields returns the fields that neither object has. A manager that applies an empty value, such as 0, owns its field
 // although the API server stores nothing. A list item outside the spec stays whole with its owner.
 func emptyFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstructured) *fieldpath.Set {
-	empty := fieldpath.NewSet()
-	for path := range fields.All() {
+	return managedfields.Select(fields, func(path fieldpath.Path) bool {
 		item := path
 		for len(item) > 0 && item[len(item)-1].Key == nil {
 			item = item[:len(item)-1]
 		}
 		isAbsent := ownership.ValueAt(live.Object, path) == nil && ownership.ValueAt(defaulted.Object, path) == nil
-		if isAbsent && ownership.ValueAt(defaulted.Object, item) != nil {
-			empty.Insert(path.Copy())
-		}
-	}
-	return empty
+		return isAbsent && ownership.ValueAt(defaulted.Object, item) != nil
+	})
 }
 
 // fieldsIn returns the subset of fields that exist in the object.

@@ -40,19 +40,14 @@ func (c *converter) remainder(target *unstructured.Unstructured, generated any, 
 	if err != nil {
 		return nil, err
 	}
-	missing := fieldpath.NewSet()
-	fields.Leaves().Iterate(func(path fieldpath.Path) {
+	missing := managedfields.Select(fields.Leaves(), func(path fieldpath.Path) bool {
 		if isIdentity(path) {
-			return
+			return false
 		}
-		want, got := ownership.ValueAt(target.Object, path), ownership.ValueAt(built.Object, path)
-		if !reflect.DeepEqual(want, got) {
-			missing.Insert(path.Copy())
-			return
+		if !reflect.DeepEqual(ownership.ValueAt(target.Object, path), ownership.ValueAt(built.Object, path)) {
+			return true
 		}
-		if ordered && ownership.IsKey(path) && mayBeReordered(target, built, path[:len(path)-2]) {
-			missing.Insert(path.Copy())
-		}
+		return ordered && ownership.IsKey(path) && mayBeReordered(target, built, path[:len(path)-2])
 	})
 	content, _ := whole.ExtractItems(missing, typed.WithAppendKeyFields()).AsValue().Unstructured().(map[string]any)
 	if len(content) == 0 {

@@ -71,12 +71,9 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 	}
 	// Fields are handed over because the previous manifest had them.
 	own := slices.Concat(p.Method.Deployed(p.Live), p.owners.Filter(func(e managedfields.Entry) bool { return e.Name == Handover })).AllFields()
-	others := fieldpath.NewSet()
-	for path := range whole.Fields().All() {
-		if !managedfields.Holds(own, path) || IsDefault(p.Live, path) {
-			others.Insert(path.Copy())
-		}
-	}
+	others := managedfields.Select(whole.Fields(), func(path fieldpath.Path) bool {
+		return !managedfields.Holds(own, path) || IsDefault(p.Live, path)
+	})
 	owned, err := whole.WithoutFields(others)
 	if err != nil {
 		return nil, err
