@@ -2,6 +2,7 @@ package diffview
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -55,12 +56,9 @@ func entryOf(app *v1alpha1.Application, index int) string {
 
 // freePortName returns a name that no port of the spec has.
 func freePortName(app *v1alpha1.Application) string {
-	taken := map[string]bool{}
-	for _, port := range app.Ports() {
-		taken[port.Name] = true
-	}
 	name := v1alpha1.DefaultPortName
-	for n := 2; taken[name]; n++ {
+	hasName := func(port v1alpha1.Port) bool { return port.Name == name }
+	for n := 2; slices.ContainsFunc(app.Ports(), hasName); n++ {
 		name = fmt.Sprint(v1alpha1.DefaultPortName, n)
 	}
 	return name

@@ -141,14 +141,11 @@ func (o *report) withoutAllocations(created *unstructured.Unstructured) *unstruc
 
 // withoutEach removes a field from each item of a list.
 func withoutEach(object *unstructured.Unstructured, field string, list ...string) {
-	items, found, err := unstructured.NestedSlice(object.Object, list...)
-	if !found || err != nil {
-		return
-	}
+	content, _, _ := unstructured.NestedFieldNoCopy(object.Object, list...)
+	items, _ := content.([]any)
 	for _, item := range items {
 		if fields, ok := item.(map[string]any); ok {
 			delete(fields, field)
 		}
 	}
-	_ = unstructured.SetNestedSlice(object.Object, items, list...) // cannot fail: the list was just read from this path
 }

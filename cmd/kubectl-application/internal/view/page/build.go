@@ -33,14 +33,11 @@ func newBuilder(page Page) *builder {
 	}
 	for _, o := range page.Objects {
 		for _, entry := range o.Tree.Entries {
-			if !slices.Contains(b.managers, entry.Manager) {
-				b.managers = append(b.managers, entry.Manager)
-			}
+			b.managers = append(b.managers, entry.Manager)
 		}
 	}
-	slices.SortFunc(b.managers, func(a, b managedfields.Manager) int {
-		return strings.Compare(a.Name+"\x00"+string(a.Operation)+"\x00"+a.Subresource, b.Name+"\x00"+string(b.Operation)+"\x00"+b.Subresource)
-	})
+	slices.SortFunc(b.managers, managedfields.Compare)
+	b.managers = slices.Compact(b.managers)
 	for _, app := range page.Applications {
 		for i := range app.ConflictDetails.Conflicts {
 			b.conflicts[fieldOf(&app.ConflictDetails.Conflicts[i])] = &app.ConflictDetails.Conflicts[i]

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"path"
 	"regexp"
 	"strings"
 )
@@ -10,12 +11,9 @@ import (
 type image struct{ Path, NameAndTag, Digest string }
 
 func imageOf(reference string) image {
-	end := strings.IndexByte(reference, '@')
-	if end < 0 {
-		end = len(reference)
-	}
-	start := strings.LastIndexByte(reference[:end], '/') + 1
-	return image{Path: reference[:start], NameAndTag: reference[start:end], Digest: reference[end:]}
+	name, _, _ := strings.Cut(reference, "@")
+	registry, nameAndTag := path.Split(name)
+	return image{Path: registry, NameAndTag: nameAndTag, Digest: reference[len(name):]}
 }
 
 // comparison is a text in three parts, of which the first and the last are the same in another text.

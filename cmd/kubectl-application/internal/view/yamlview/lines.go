@@ -133,11 +133,8 @@ func scalar(v any) string {
 		return quoted(v)
 	}
 	text := strings.TrimSuffix(string(encoded), "\n")
-	if !strings.Contains(text, "\n") {
-		return text
-	}
-	header, _, _ := strings.Cut(text, "\n")
-	if header != "|" && header != "|-" && header != "|+" {
+	header, _, hasSeveralLines := strings.Cut(text, "\n")
+	if hasSeveralLines && !slices.Contains([]string{"|", "|-", "|+"}, header) {
 		return quoted(v) // a folded long line, or a block scalar with an indentation indicator
 	}
 	return text

@@ -18,29 +18,11 @@ import (
 // Plain returns a child as a standalone manifest, without the metadata that the operator, the API server and
 // controllers have added. The pod labels stay, because removing them would replace the pods.
 func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstructured.Unstructured {
-	metadata := map[string]any{"name": child.GetName()}
-	if child.GetNamespace() != "" {
-		metadata["namespace"] = child.GetNamespace()
-	}
-	labels, annotations := map[string]any{}, map[string]any{}
-	for key, value := range child.GetLabels() {
-		if !isOperatorLabel(app, child.GetKind(), key, value) {
-			labels[key] = value
-		}
-	}
-	for key, value := range child.GetAnnotations() {
-		if !isBookkeeping(key) {
-			annotations[key] = value
-		}
-	}
-	for name, marks := range map[string]map[string]any{"labels": labels, "annotations": annotations} {
-		if len(marks) > 0 {
-			metadata[name] = marks
-		}
-	}
-	plain := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": child.GetAPIVersion(), "kind": child.GetKind(), "metadata": metadata, "spec": child.DeepCopy().Object["spec"],
-	}}
+	labels, annotations := child.GetLabels(), child.GetAnnotations()
+	maps.DeleteFunc(labels, func(key, value string) bool { return isOperatorLabel(app, child.GetKind(), key, value) })
+	maps.DeleteFunc(annotations, func(key, _ string) bool { return isBookkeeping(key) })
+	plain := newManifest(child, labels, annotations)
+	plain.SetNamespace(child.GetNamespace())
 	if child.GetKind() == desired.ServiceKind.Kind {
 		c := &converter{} // its notes are discarded: they apply only to imports
 		c.cleanService(child, plain.Object)

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
@@ -19,6 +18,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -63,10 +63,7 @@ func addProtocols(object *runtime.RawExtension) error {
 	if object == nil {
 		return nil
 	}
-	content := &unstructured.Unstructured{}
-	if err := utiljson.Unmarshal(object.Raw, &content.Object); err != nil {
-		return err
-	}
+	content := &unstructured.Unstructured{Object: spec.ContentOf(object)}
 	WriteProtocols(content)
 	var err error
 	object.Raw, err = json.Marshal(content.Object)
@@ -76,10 +73,8 @@ func addProtocols(object *runtime.RawExtension) error {
 // WriteProtocols writes the default protocol into the ports of a Deployment or a Service.
 func WriteProtocols(content *unstructured.Unstructured) {
 	ports := itemsAt(content, "spec", "ports")
-	for _, list := range []string{"initContainers", "containers"} {
-		for _, container := range itemsAt(content, "spec", "template", "spec", list) {
-			ports = append(ports, items(container["ports"])...)
-		}
+	for _, container := range containersOf(content) {
+		ports = append(ports, items(container["ports"])...)
 	}
 	withProtocol(ports)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 )
 
 // InstructionsPage is the manual's section on the labels and annotations in the table instructions.
@@ -122,9 +123,7 @@ func (s Setting) section(object metav1.Object) map[string]string {
 }
 
 func (s Setting) setOn(object metav1.Object) {
-	entries := map[string]string{}
-	maps.Copy(entries, s.section(object))
-	entries[s.Key] = s.Value
+	entries := labels.Merge(s.section(object), labels.Set{s.Key: s.Value})
 	if s.IsLabel {
 		object.SetLabels(entries)
 	} else {

@@ -29,7 +29,7 @@ func changedFields(live, applied *unstructured.Unstructured) []fieldpath.Path {
 			unstructured.RemoveNestedField(object.Object, "metadata", "labels", key)
 			unstructured.RemoveNestedField(object.Object, "metadata", "annotations", key)
 		}
-		return withoutNulls(object.Object)
+		return WithoutNulls(object.Object)
 	}
 	return differences(nil, contentOf(live), contentOf(applied))
 }

@@ -75,8 +75,10 @@ func equal(a, b any) bool {
 	return value.Equals(value.NewValueInterface(a), value.NewValueInterface(b))
 }
 
-func withoutNulls(content any) any {
-	return ownership.Omit(content, func(v any) bool { return v == nil })
+// WithoutNulls returns a copy of content without the fields that are null, at any depth. Go encodes some unset fields that way.
+func WithoutNulls(content map[string]any) map[string]any {
+	rest, _ := ownership.Omit(content, func(v any) bool { return v == nil }).(map[string]any)
+	return rest
 }
 
 func withoutOwners(object *unstructured.Unstructured) *unstructured.Unstructured {

@@ -339,12 +339,9 @@ func (p *prediction) partOf(path fieldpath.Path) fieldpath.Path {
 
 // isCollection reports whether a path names a map whose entries are independent of each other.
 func isCollection(path fieldpath.Path) bool {
-	name := path[len(path)-1].FieldName
-	if name == nil {
-		return false
-	}
-	if slices.Contains([]string{"metadata", "labels", "annotations"}, *name) {
+	name := nameOf(path)
+	if slices.Contains([]string{"metadata", "labels", "annotations"}, name) {
 		return true
 	}
-	return len(path) == 1 && slices.Contains([]string{"spec", "data", "binaryData", "stringData"}, *name)
+	return len(path) == 1 && slices.Contains([]string{"spec", "data", "binaryData", "stringData"}, name)
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -133,8 +132,5 @@ func explainAbsentKind(ctx context.Context, c *kube.Client, manifest *unstructur
 		}
 	}
 	suggestion := words.DidYouMean(kind.Kind, served)
-	if n := slices.IndexFunc(served, func(known string) bool { return strings.EqualFold(known, kind.Kind) }); n >= 0 {
-		suggestion = "; did you mean " + served[n] + "?"
-	}
 	return &SkipError{Reason: UnknownKind, Message: fmt.Sprintf("the cluster does not have the kind %s in %s%s", kind.Kind, kind.GroupVersion(), suggestion)}
 }
