@@ -49,6 +49,11 @@ func HasOtherWriters(live metav1.Object) bool {
 	})
 }
 
+// HasInteractiveWriter reports whether an interactive client, such as kubectl edit, has written an object. It does not decode the field sets.
+func HasInteractiveWriter(live metav1.Object) bool {
+	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&entry).IsOneTime() })
+}
+
 // MayBeApplied reports whether the operator has written an object. It also returns true for an object without
 // managedFields, such as a stub or metadata from the cache, because its writers are unknown.
 func MayBeApplied(live metav1.Object) bool {

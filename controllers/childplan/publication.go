@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // A publication is a write that makes the pods reachable from outside the cluster, or more widely than before. For example, somebody
@@ -114,7 +115,7 @@ func (s set) publishesService(c *Child) (bool, error) {
 		return ExposureOf(wanted) > s.formerExposure(c) && !s.isAsInBackup(), nil
 	}
 
-	typed, err := c.typedLive()
+	typed, err := decode.Child(c.Row.Kind, c.Live)
 	live, isService := typed.(*corev1.Service)
 	if err != nil || !isService {
 		return false, err

@@ -2,19 +2,17 @@ package childplan
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // isServiceToAdopt reports whether a child is an existing Service that the Application is about to adopt. Its new selector and
@@ -60,7 +58,7 @@ func (s set) waitForNeeded(c *Child) (string, error) {
 	if !c.Row.IsEntrance {
 		return "", nil
 	}
-	live, err := needed.typedLive()
+	live, err := decode.Child(needed.Row.Kind, needed.Live)
 	if err != nil {
 		return "", err
 	}
@@ -85,7 +83,7 @@ func (s set) waitForEntrance(c *Child) (string, error) {
 		if !entrance.Row.IsEntrance || entrance.Live == nil || !entrance.Row.Wanted(s.app) {
 			continue
 		}
-		live, err := entrance.typedLive()
+		live, err := decode.Child(entrance.Row.Kind, entrance.Live)
 		if err != nil {
 			return "", err
 		}
@@ -130,17 +128,4 @@ func (s set) waitForEndpoints(c *Child) (string, error) {
 	default:
 		return "", nil
 	}
-}
-
-// typedLive returns the live object with the Go type of its kind.
-func (c *Child) typedLive() (ownership.Object, error) {
-	content, isUnstructured := c.Live.(*unstructured.Unstructured)
-	if !isUnstructured {
-		return c.Live, nil
-	}
-	live := c.Row.Kind.New()
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, live); err != nil {
-		return nil, fmt.Errorf("reading %s %s: %w", c.Row.Kind.Kind, content.GetName(), err)
-	}
-	return live, nil
 }

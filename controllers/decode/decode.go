@@ -16,6 +16,8 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // Spec decodes the JSON of a spec. A field that is null is absent, even if it is unknown.
@@ -72,6 +74,20 @@ func Unstructured(object *unstructured.Unstructured) (*v1alpha1.Application, Unr
 	app.Spec, inSpec = Spec(spec)
 	app.Status, inStatus = Status(status)
 	return app, slices.Concat(inSpec, inStatus), nil
+}
+
+// Child returns a typed or unstructured child with the Go type of its kind. After an error, the result is incomplete.
+func Child(kind *desired.Kind, object ownership.Object) (ownership.Object, error) {
+	content, isUnstructured := object.(*unstructured.Unstructured)
+	if !isUnstructured {
+		return object, nil
+	}
+
+	child := kind.New()
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, child); err != nil {
+		return child, fmt.Errorf("reading %s %s: %w", kind.Kind, content.GetName(), err)
+	}
+	return child, nil
 }
 
 // readable decodes data, which is the field at path. Only if that fails does it search for the unreadable parts, and

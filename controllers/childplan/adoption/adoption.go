@@ -13,14 +13,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // Decision says how an Application must treat an existing object.
@@ -221,13 +220,10 @@ func hasUsableSelector(deployment *appsv1.Deployment) bool {
 
 // asDeployment returns a typed or unstructured Deployment as its Go type, and nil for any other object.
 func asDeployment(live ownership.Object) *appsv1.Deployment {
-	content, isUnstructured := live.(*unstructured.Unstructured)
-	if !isUnstructured || content.GroupVersionKind() != desired.DeploymentKind.GroupVersionKind {
-		deployment, _ := live.(*appsv1.Deployment)
-		return deployment
+	if live.GetObjectKind().GroupVersionKind() == desired.DeploymentKind.GroupVersionKind {
+		// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
+		live, _ = decode.Child(desired.DeploymentKind, live)
 	}
-	deployment := &appsv1.Deployment{}
-	// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
-	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, deployment)
+	deployment, _ := live.(*appsv1.Deployment)
 	return deployment
 }

@@ -45,7 +45,7 @@ func Bridge(
 	if err := errors.Join(liveErr, desiredErr); err != nil {
 		return nil, err
 	}
-	r := rollout{oldPods: serving, newPods: podsOf(&deployment.Spec.Template), hasNewPod: hasNewPod(deployment)}
+	r := rollout{oldPods: serving, newPods: PodsOf(&deployment.Spec.Template), hasNewPod: hasNewPod(deployment)}
 	isChanged := false
 
 	// Choose the selector.
@@ -108,14 +108,14 @@ func (r rollout) target(live, desired intstr.IntOrString, protocol corev1.Protoc
 	if live == desired {
 		return live
 	}
-	desiredInNew := r.newPods.number(desired, protocol)
+	desiredInNew := r.newPods.Number(desired, protocol)
 	if live != noTarget && live == intstr.FromInt32(desiredInNew) {
 		return live // the number of the desired port stays the target until the rollout ends
 	}
 
 	// Once a new pod is available, the target has to reach the new pods.
 	if r.hasNewPod {
-		liveReachesNewPods := desiredInNew != 0 && r.newPods.number(live, protocol) == desiredInNew
+		liveReachesNewPods := desiredInNew != 0 && r.newPods.Number(live, protocol) == desiredInNew
 		if liveReachesNewPods {
 			return live
 		}
@@ -144,9 +144,9 @@ type resolvedTargets struct {
 // targetForOldPods implements target while the old pods are known, and are the only available ones.
 func (r rollout) targetForOldPods(live, desired intstr.IntOrString, protocol corev1.Protocol) intstr.IntOrString {
 	ports := resolvedTargets{
-		liveInOld:    r.oldPods.number(live, protocol),
-		desiredInOld: r.oldPods.number(desired, protocol),
-		desiredInNew: r.newPods.number(desired, protocol),
+		liveInOld:    r.oldPods.Number(live, protocol),
+		desiredInOld: r.oldPods.Number(desired, protocol),
+		desiredInNew: r.newPods.Number(desired, protocol),
 	}
 	nameMissesOldPods := ports.desiredInNew != 0 && ports.desiredInOld != ports.desiredInNew
 	numberReachesOldPods := ports.desiredInNew == ports.liveInOld

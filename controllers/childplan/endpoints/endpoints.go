@@ -110,7 +110,7 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 		return Proceed, err
 	}
 	foreign := foreignPorts(live, desiredService)
-	deployment.Reason = cutOffPort(live, foreign, podsOf(&pods.Spec.Template), podsOf(&nextPods.Spec.Template))
+	deployment.Reason = cutOffPort(live, foreign, PodsOf(&pods.Spec.Template), PodsOf(&nextPods.Spec.Template))
 	if deployment.Reason != "" {
 		return Wait, nil
 	}

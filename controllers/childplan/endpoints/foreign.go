@@ -56,7 +56,7 @@ func cutOffPort(live *corev1.Service, foreign map[servicePort][]string, pods, ne
 		if foreign[key] != nil && isDropped(podPortOf(target, key.protocol), before, after) && !mayStillListen {
 			return fmt.Sprintf("is not updated, because port %d of Service %s, which belongs to %s, targets %s and would not reach the new pods: %s",
 				port.Port, live.Name, strings.Join(slices.Compact(foreign[key]), " and "), target.String(),
-				remedy(pods, next, pods.number(target, key.protocol), key.protocol))
+				remedy(pods, next, pods.Number(target, key.protocol), key.protocol))
 		}
 	}
 	return ""
@@ -67,7 +67,7 @@ func remedy(pods, next *Pods, number int32, protocol corev1.Protocol) string {
 	if next.declares(number, protocol) {
 		return fmt.Sprintf("set its targetPort to %d, or remove the port", number)
 	}
-	if port := pods.port(number, protocol); port != nil && port.Name != "" && next.number(intstr.FromString(port.Name), protocol) != 0 {
+	if port := pods.port(number, protocol); port != nil && port.Name != "" && next.Number(intstr.FromString(port.Name), protocol) != 0 {
 		return fmt.Sprintf("set its targetPort to %s, or remove the port", port.Name)
 	}
 	return "set its targetPort to a port of the new pods, or remove the port"

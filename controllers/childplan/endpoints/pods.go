@@ -16,7 +16,8 @@ type Pods struct {
 	ports  []corev1.ContainerPort
 }
 
-func podsOf(template *corev1.PodTemplateSpec) *Pods {
+// PodsOf returns the labels and ports of a template.
+func PodsOf(template *corev1.PodTemplateSpec) *Pods {
 	pods := &Pods{labels: template.Labels}
 	for _, containers := range [][]corev1.Container{template.Spec.Containers, template.Spec.InitContainers} {
 		for i := range containers {
@@ -31,7 +32,7 @@ func podsOf(template *corev1.PodTemplateSpec) *Pods {
 // result as last, or nil on the first call.
 func Serving(deployment *appsv1.Deployment, last *Pods) *Pods {
 	if hasNewPod(deployment) {
-		return podsOf(&deployment.Spec.Template)
+		return PodsOf(&deployment.Spec.Template)
 	}
 	return last
 }
@@ -65,8 +66,8 @@ func (p *Pods) match(selector map[string]string) bool {
 	return labels.SelectorFromSet(selector).Matches(p.labels)
 }
 
-// number returns the container port number that a target resolves to, or 0 if no port has the target's name.
-func (p *Pods) number(target intstr.IntOrString, protocol corev1.Protocol) int32 {
+// Number returns the container port number that a target resolves to, or 0 if no port has the target's name.
+func (p *Pods) Number(target intstr.IntOrString, protocol corev1.Protocol) int32 {
 	for _, port := range p.ports {
 		if target.Type == intstr.String && podPortOf(intstr.FromString(port.Name), port.Protocol) == podPortOf(target, protocol) {
 			return port.ContainerPort

@@ -60,7 +60,7 @@ func (p podPort) inAnyProtocol() podPort { return podPort{target: p.target} }
 // portSet has the names and numbers of the ports that pods declare.
 type portSet = sets.Set[podPort]
 
-func declaredPorts(pods *corev1.PodTemplateSpec) portSet { return podsOf(pods).declared() }
+func declaredPorts(pods *corev1.PodTemplateSpec) portSet { return PodsOf(pods).declared() }
 
 func (p *Pods) declared() portSet {
 	declared := portSet{}

@@ -56,7 +56,7 @@ func (r rollout) replacedTarget(former, port corev1.ServicePort) intstr.IntOrStr
 	if r.oldPods == nil || target == port.TargetPort {
 		return target
 	}
-	if number := r.oldPods.number(target, keyOf(former).protocol); number != 0 {
+	if number := r.oldPods.Number(target, keyOf(former).protocol); number != 0 {
 		return intstr.FromInt32(number)
 	}
 	return target
@@ -67,5 +67,5 @@ func isMain(port corev1.ServicePort, all []corev1.ServicePort, pods *Pods) bool 
 	if keyOf(port) == keyOf(all[0]) {
 		return true
 	}
-	return pods != nil && len(pods.ports) > 0 && pods.number(targetOf(port), keyOf(port).protocol) == pods.ports[0].ContainerPort
+	return pods != nil && len(pods.ports) > 0 && pods.Number(targetOf(port), keyOf(port).protocol) == pods.ports[0].ContainerPort
 }

@@ -28,7 +28,7 @@ func Retarget(
 	if err := errors.Join(liveErr, desiredErr, ownErr); err != nil || len(next.Spec.Ports) == 0 {
 		return nil, err
 	}
-	pods, changed := podsOf(&deployment.Spec.Template), false
+	pods, changed := PodsOf(&deployment.Spec.Template), false
 	if !pods.match(liveService.Spec.Selector) && len(next.Spec.Selector) > 0 && pods.match(next.Spec.Selector) {
 		if err := unstructured.SetNestedStringMap(object.Object, next.Spec.Selector, "spec", "selector"); err != nil {
 			return nil, err
@@ -76,7 +76,7 @@ func successorOf(i int, live, next []corev1.ServicePort) *corev1.ServicePort {
 // reachesOnly reports whether the pods declare the target of a port, but not that of another port with the same protocol.
 func (p *Pods) reachesOnly(port, other corev1.ServicePort) bool {
 	protocol := keyOf(port).protocol
-	number, otherNumber := p.number(targetOf(port), protocol), p.number(targetOf(other), protocol)
+	number, otherNumber := p.Number(targetOf(port), protocol), p.Number(targetOf(other), protocol)
 	if !p.declares(number, protocol) {
 		protocol = anyProtocol
 	}

@@ -5,11 +5,9 @@ package hotfix
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // Child is a child that the spec asks for.
@@ -44,14 +42,9 @@ func (c *Child) typedVersions() (live, wanted ownership.Object) {
 }
 
 func (c *Child) typed(object ownership.Object) ownership.Object {
-	switch object := object.(type) {
-	case nil:
+	if object == nil {
 		return c.Row.Kind.New()
-	case *unstructured.Unstructured:
-		typed := c.Row.Kind.New()
-		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, typed) // does not fail for a child that could be planned
-		return typed
-	default:
-		return object
 	}
+	typed, _ := decode.Child(c.Row.Kind, object) // does not fail for a child that could be planned
+	return typed
 }

@@ -45,8 +45,7 @@ func IsOneTime(app *v1alpha1.Application, listed []string, m managedfields.Manag
 // the user's file.
 func Protected(app *v1alpha1.Application, child Child) sets.Set[managedfields.Manager] {
 	// Check the names first, because decoding managedFields is expensive.
-	isHotfix := func(e metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&e).IsOneTime() }
-	if PolicyOf(app) != "" || !slices.ContainsFunc(child.Live.GetManagedFields(), isHotfix) {
+	if PolicyOf(app) != "" || !fieldmanager.HasInteractiveWriter(child.Live) {
 		return nil
 	}
 

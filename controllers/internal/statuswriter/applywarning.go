@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -20,8 +19,7 @@ func (r *Reporter) announceWarnings(app *v1alpha1.Application, mem *Memory, chil
 		return
 	}
 	// After a restart, only the status tells that this generation has been applied before.
-	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
-	if synced != nil && synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == app.Generation {
+	if outcome.ReportedSync(app).Status == metav1.ConditionTrue {
 		return
 	}
 	if mem.warned == nil {
@@ -38,8 +36,7 @@ func (r *Reporter) announceWarnings(app *v1alpha1.Application, mem *Memory, chil
 	for _, warning := range child.Warnings {
 		warnings = append(warnings, printable.Line(warning, share))
 	}
-	r.Recorder.Eventf(app, fieldsOf(app, child.Kind, nil), corev1.EventTypeWarning,
-		v1alpha1.ReasonApplyWarning, actionReconcile, "%s", start+strings.Join(warnings, separator)+end)
+	r.recordEvent(app, fieldsOf(app, child.Kind, nil), corev1.EventTypeWarning, v1alpha1.ReasonApplyWarning, start+strings.Join(warnings, separator)+end)
 }
 
 // generationSuffix returns the ending by which the plugin's wait command finds the Events of a release.

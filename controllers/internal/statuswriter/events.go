@@ -26,8 +26,10 @@ import (
 // maxNote is the API server's limit on the note of an Event, in bytes.
 const maxNote = 1024
 
-// actionReconcile is the action of every Event.
-const actionReconcile = "Reconcile"
+// recordEvent writes an Event. All Events have the same action, and related may be nil.
+func (r *Reporter) recordEvent(regarding, related runtime.Object, eventType, reason, note string) {
+	r.Recorder.Eventf(regarding, related, eventType, reason, "Reconcile", "%s", note)
+}
 
 // announceTransitions writes and logs an Event for each transition since the last announcement. It does not compare with the live status,
 // because another manager may own parts of that. The log omits the message, which may quote values of the spec.
@@ -76,8 +78,7 @@ func (r *Reporter) announce(
 	ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition,
 	children ...*outcome.Result,
 ) {
-	r.Recorder.Eventf(app, conflictReference(app, reported), eventType, condition.Reason, actionReconcile,
-		"%s", conflict.ForEvent(app, condition.Message, maxNote))
+	r.recordEvent(app, conflictReference(app, reported), eventType, condition.Reason, conflict.ForEvent(app, condition.Message, maxNote))
 	logReported(ctx, reported, condition, children)
 }
 
@@ -88,8 +89,7 @@ func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.
 		isReverted := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
 		isContested := len(child.Conflicts) > 0 || isReverted
 		if child.Live != nil && isContested {
-			r.Recorder.Eventf(child.Live, app, corev1.EventTypeWarning, synced.Reason, actionReconcile,
-				"%s", conflict.ForEvent(app, synced.Message, maxNote))
+			r.recordEvent(child.Live, app, corev1.EventTypeWarning, synced.Reason, conflict.ForEvent(app, synced.Message, maxNote))
 		}
 	}
 }
@@ -134,21 +134,20 @@ func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, mem *Memory, child
 			r.announceRestored(app, child)
 		}
 		if note := message.Recreated(app, child); note != "" {
-			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, []string{".spec"}), corev1.EventTypeWarning,
-				v1alpha1.ReasonRestored, actionReconcile, "%s", note)
+			r.recordEvent(app, fieldsOf(app, child.Kind, []string{".spec"}), corev1.EventTypeWarning, v1alpha1.ReasonRestored, note)
 		}
 		if child.Outcome == outcome.Deleted {
 			r.announceDeleted(app, child)
 		}
-		r.announceRetained(app, child)
+		if fields, note := message.Retained(child); len(fields) > 0 {
+			r.recordEvent(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning, v1alpha1.ReasonFieldsRetained, printable.Line(note, maxNote))
+		}
 		if fields, note := message.Removed(child); len(fields) > 0 {
 			end := generationSuffix(app)
-			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning,
-				v1alpha1.ReasonFieldsRemoved, actionReconcile, "%s", printable.Line(note, maxNote-len(end))+end)
+			r.recordEvent(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning, v1alpha1.ReasonFieldsRemoved, printable.Line(note, maxNote-len(end))+end)
 		}
 		if fields, note := message.Dropped(child); len(fields) > 0 {
-			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeNormal,
-				v1alpha1.ReasonClaimDropped, actionReconcile, "%s", printable.Line(note, maxNote))
+			r.recordEvent(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeNormal, v1alpha1.ReasonClaimDropped, printable.Line(note, maxNote))
 		}
 	}
 }
@@ -160,7 +159,7 @@ func (r *Reporter) announceDeleted(app *v1alpha1.Application, child *outcome.Res
 	deleted.Name = child.Name // the spec no longer has the name of a former Service
 	note := fmt.Sprintf("The operator deleted %s, because the spec no longer asks for it. "+
 		"If your own manifest replaces it, check that the object exists", child.Describe())
-	r.Recorder.Eventf(app, deleted, corev1.EventTypeNormal, v1alpha1.ReasonFieldsRemoved, actionReconcile, "%s", note+generationSuffix(app))
+	r.recordEvent(app, deleted, corev1.EventTypeNormal, v1alpha1.ReasonFieldsRemoved, note+generationSuffix(app))
 }
 
 // announceRestored reports restored fields on the Application and on the child.
@@ -169,10 +168,8 @@ func (r *Reporter) announceRestored(app *v1alpha1.Application, child *outcome.Re
 		"To change them, or to roll back, edit %s, and deploy that. Restored: %s",
 		child.Describe(), phrase.ManifestOf(app.Name), strings.Join(child.Restored, ", "))
 	note = printable.Line(note, maxNote)
-	r.Recorder.Eventf(unversioned(app), fieldsOf(app, child.Kind, child.Restored), corev1.EventTypeWarning,
-		v1alpha1.ReasonRestored, actionReconcile, "%s", note)
-	r.Recorder.Eventf(unversioned(child.Live), fieldsOf(app, v1alpha1.Kind, child.Restored),
-		corev1.EventTypeWarning, v1alpha1.ReasonRestored, actionReconcile, "%s", note)
+	r.recordEvent(unversioned(app), fieldsOf(app, child.Kind, child.Restored), corev1.EventTypeWarning, v1alpha1.ReasonRestored, note)
+	r.recordEvent(unversioned(child.Live), fieldsOf(app, v1alpha1.Kind, child.Restored), corev1.EventTypeWarning, v1alpha1.ReasonRestored, note)
 }
 
 // unversioned returns a copy without the resourceVersion, so that repeated Events form a series.
@@ -180,14 +177,6 @@ func unversioned(object client.Object) client.Object {
 	object = object.DeepCopyObject().(client.Object)
 	object.SetResourceVersion("")
 	return object
-}
-
-// announceRetained reports the fields that the operator has stopped applying and that other managers keep.
-func (r *Reporter) announceRetained(app *v1alpha1.Application, child *outcome.Result) {
-	if fields, note := message.Retained(child); len(fields) > 0 {
-		r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning,
-			v1alpha1.ReasonFieldsRetained, actionReconcile, "%s", printable.Line(note, maxNote))
-	}
 }
 
 // AnnounceLost warns about children that were deleted before they could be orphaned.
@@ -198,12 +187,12 @@ func (r *Reporter) AnnounceLost(app *v1alpha1.Application, lost []string) {
 	note := fmt.Sprintf("These children were deleted before they could be orphaned: %s. If the Application was deleted in the foreground, the garbage collector deletes its children at once, "+
 		"although spec.deletionPolicy is Orphan. To keep them, delete with kubectl without --cascade, or with --cascade=orphan; "+
 		"in Argo CD, set the sync option PrunePropagationPolicy=background and the finalizer resources-finalizer.argocd.argoproj.io/background", strings.Join(lost, " and "))
-	r.Recorder.Eventf(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonChildrenLost, actionReconcile, "%s", note)
+	r.recordEvent(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonChildrenLost, note)
 }
 
 // AnnounceRejection writes an Event if ExplainRejection has explained an error.
 func (r *Reporter) AnnounceRejection(app *v1alpha1.Application, err error) {
 	if rejection, isExplained := errors.AsType[*rejectionError](err); isExplained {
-		r.Recorder.Eventf(app, nil, corev1.EventTypeWarning, rejection.reason, actionReconcile, "%s", printable.Line(rejection.note, maxNote))
+		r.recordEvent(app, nil, corev1.EventTypeWarning, rejection.reason, printable.Line(rejection.note, maxNote))
 	}
 }

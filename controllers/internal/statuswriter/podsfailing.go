@@ -1,6 +1,7 @@
 package statuswriter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -44,10 +45,7 @@ func (r *Reporter) AnnouncePodsFailing(
 	}
 
 	mem.failure.revision = revision
-	if cause == "" {
-		cause = "its pods stopped serving"
-	}
-	note := fmt.Sprintf("Revision %d of Deployment %s is failing: %s", revision, deployment.Name, cause)
-	r.Recorder.Eventf(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonPodsFailing, actionReconcile, "%s", printable.Line(note, maxNote))
+	note := fmt.Sprintf("Revision %d of Deployment %s is failing: %s", revision, deployment.Name, cmp.Or(cause, "its pods stopped serving"))
+	r.recordEvent(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonPodsFailing, printable.Line(note, maxNote))
 	log.FromContext(ctx).Info("Pods are failing", outcome.KeyReason, v1alpha1.ReasonPodsFailing, outcome.KeyRevision, revision)
 }

@@ -19,6 +19,6 @@ func (r *Reporter) ReportUnread(ctx context.Context, app *v1alpha1.Application, 
 	if internalErrorMessage(err) == "" {
 		return err
 	}
-	r.Recorder.Eventf(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonInvalid, actionReconcile, "%s", printable.Line(derived.Message, maxNote))
+	r.recordEvent(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonInvalid, printable.Line(derived.Message, maxNote))
 	return fmt.Errorf("%s: %w", cause, err)
 }

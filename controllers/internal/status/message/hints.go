@@ -8,7 +8,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -16,6 +15,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
+	"mycompany.io/application-operator/controllers/decode"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
@@ -63,7 +64,7 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 		case *corev1.Service:
 			// Check the ports only if the Service selects the Application's pods: the ports of other pods are unknown.
 			if pods != nil && labels.SelectorFromSet(child.Spec.Selector).Matches(labels.Set(pods.Labels)) {
-				found.onPorts(app, sources, child, &pods.Spec)
+				found.onPorts(app, sources, child, endpoints.PodsOf(pods))
 			}
 			found.onServiceType(sources, child)
 			found.onAnnotations(sources, result.Kind, objectAnnotations, child.Annotations)
@@ -103,8 +104,8 @@ func childAfter(result *outcome.Result, intent *ownership.Intent) ownership.Obje
 		}
 		object = merged.Object()
 	}
-	child := desired.RowOf(result.Kind).Kind.New()
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, child); err != nil {
+	child, err := decode.Child(desired.RowOf(result.Kind).Kind, object)
+	if err != nil {
 		return nil // the API server reports the error
 	}
 	return child
@@ -147,26 +148,6 @@ func isCopyOf(spec *v1alpha1.ApplicationSpec, c *corev1.Container) bool {
 	return c.Image == spec.Image && slices.Equal(c.Command, spec.Command) && slices.Equal(c.Args, spec.Args) && len(spec.Env)+len(spec.EnvFrom) == 0
 }
 
-// namedPort is the key by which a Service finds a container port. A probe uses only the name.
-type namedPort struct {
-	name     string
-	protocol corev1.Protocol
-}
-
-// portNumbers maps the named container ports to their numbers. If a name occurs twice, the first port wins.
-func portNumbers(pods *corev1.PodSpec) map[namedPort]int32 {
-	byName := map[namedPort]int32{}
-	for _, container := range slices.Concat(pods.Containers, pods.InitContainers) {
-		for _, port := range container.Ports {
-			key := namedPort{port.Name, cmp.Or(port.Protocol, corev1.ProtocolTCP)}
-			if _, exists := byName[key]; !exists {
-				byName[key] = port.ContainerPort
-			}
-		}
-	}
-	return byName
-}
-
 // specPort is a port of the spec, with the paths of the fields that set its name and its number in the Service.
 type specPort struct {
 	v1alpha1.Port
@@ -190,18 +171,15 @@ func specPortOf(app *v1alpha1.Application, ports []v1alpha1.Port, number int32, 
 }
 
 // onPorts warns about ports of the Service that do not reach the container port that the author probably meant.
-func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, service *corev1.Service, pods *corev1.PodSpec) {
-	byName, ports := portNumbers(pods), app.Ports()
+func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, service *corev1.Service, pods *endpoints.Pods) {
+	ports := app.Ports()
 	for _, port := range service.Spec.Ports {
 		if h.full() {
 			return
 		}
 		protocol := cmp.Or(port.Protocol, corev1.ProtocolTCP)
-		number := port.TargetPort.IntVal
+		number := pods.Number(port.TargetPort, protocol)
 		isNamed := port.TargetPort.Type == intstr.String
-		if isNamed {
-			number = byName[namedPort{port.TargetPort.StrVal, protocol}]
-		}
 		own := specPortOf(app, ports, port.Port, protocol)
 		isFromSpec := func() bool { return own != nil || isFromPartial(sources, port) }
 		switch main := app.Spec.Port; {

@@ -7,12 +7,11 @@ import (
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
-	"mycompany.io/application-operator/controllers/internal/status/verdict"
 )
 
 // mutatedMessage names the fields that the API server or admission has changed, and how the pods get the spec's values back.
 func mutatedMessage(result *outcome.Result) string {
-	if !verdict.IsMutated(result) {
+	if !outcome.IsMutated(result.Mutated) {
 		return ""
 	}
 	message := fmt.Sprintf("%s matches the spec except for fields that a webhook or policy has changed, or that the API server ignores: %s",

@@ -11,8 +11,5 @@ func isSyncedFromGit(app *v1alpha1.Application) bool { return fieldmanager.OfGit
 
 // gitWarning returns the sentence that precedes any advice to edit the spec, or "" if the Application is not synced from Git.
 func gitWarning(app *v1alpha1.Application) string {
-	if !isSyncedFromGit(app) {
-		return ""
-	}
-	return "Change the Application only in Git, because a sync undoes other edits"
+	return when(isSyncedFromGit(app), "Change the Application only in Git, because a sync undoes other edits")
 }
