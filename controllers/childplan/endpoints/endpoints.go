@@ -270,10 +270,8 @@ func changesPortsOrLabels(difference ownership.Difference) (changes bool) {
 			return
 		}
 		changes = slices.ContainsFunc(path, func(element fieldpath.PathElement) bool {
-			if element.FieldName == nil {
-				return false
-			}
-			return *element.FieldName == "ports" || *element.FieldName == "labels"
+			name := ptr.Deref(element.FieldName, "")
+			return name == "ports" || name == "labels"
 		})
 	})
 	return changes || difference.Untracked

@@ -79,11 +79,6 @@ func (s *Set) Client() client.Client { return optionalKindsClient{s.Applications
 // Optional returns the caches of the optional kinds.
 func (s *Set) Optional() child.OptionalKinds { return s.optional }
 
-// FormerName returns the name of a child that the Application still has under a name other than the one in the spec, or "".
-func (s *Set) FormerName(ctx context.Context, app *v1alpha1.Application, row *desired.Child) string {
-	return s.owners.formerName(ctx, app, row)
-}
-
 // OwnSelector selects the objects with the operator's label.
 func OwnSelector() labels.Selector {
 	return labels.SelectorFromSet(labels.Set{v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue})

@@ -93,10 +93,10 @@ func (o *owners) handler(row *desired.Child) handler.EventHandler {
 	})
 }
 
-// formerName returns the name of a child that the Application still has under a name other than the one in the spec, or "".
-func (o *owners) formerName(ctx context.Context, app *v1alpha1.Application, row *desired.Child) string {
+// FormerName returns the name of a child that the Application still has under a name other than the one in the spec, or "".
+func (s *Set) FormerName(ctx context.Context, app *v1alpha1.Application, row *desired.Child) string {
 	kind := row.Kind.GroupVersion().WithKind(row.Kind.Kind + "List")
-	typed, _ := o.scheme.New(kind) // the caches have been started with this scheme
+	typed, _ := s.owners.scheme.New(kind) // the caches have been started with this scheme
 	own, _ := typed.(client.ObjectList)
 	foreign := &metav1.PartialObjectMetadataList{}
 	foreign.SetGroupVersionKind(kind)
@@ -116,8 +116,8 @@ func (o *owners) formerName(ctx context.Context, app *v1alpha1.Application, row 
 			collect(object)
 		}
 	}
-	search(o.own, own, row.Kind.New())
-	search(o.foreign, foreign, row.Kind.Metadata())
+	search(s.owners.own, own, row.Kind.New())
+	search(s.owners.foreign, foreign, row.Kind.Metadata())
 	if len(names) == 0 {
 		return ""
 	}

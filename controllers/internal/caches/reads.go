@@ -34,7 +34,6 @@ func ReadingOwnWrites(c client.Client, fallback client.Reader) client.Client {
 	return &readsOwnWrites{Client: c, fallback: fallback}
 }
 
-// cacheKey identifies an object in the cache.
 type cacheKey struct {
 	kind reflect.Type
 	key  client.ObjectKey

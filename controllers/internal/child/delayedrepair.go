@@ -72,20 +72,17 @@ func (d *delayedRepairs) observe(result *outcome.Result, last syncState) {
 
 // among returns the fields that a write has repaired, of those that it has changed.
 func (d *delayedRepairs) among(changed *fieldpath.Set, result *outcome.Result) *fieldpath.Set {
-	repaired := fieldpath.NewSet()
 	if d.isEmpty() {
-		return repaired
+		return fieldpath.NewSet()
 	}
 	valueBefore, err := result.Intent.LiveValues(result.BeforeWrite)
 	if err != nil {
-		return repaired // unreachable for a child that could be planned
+		return fieldpath.NewSet() // unreachable for a child that could be planned
 	}
-	for path := range changed.Intersection(result.Difference.Missing).All() {
-		if value, isKnown := d.explained[path.String()]; isKnown && value != digestOfValue(valueBefore(path)) {
-			repaired.Insert(path.Copy())
-		}
-	}
-	return repaired
+	return managedfields.Select(changed.Intersection(result.Difference.Missing), func(path fieldpath.Path) bool {
+		value, isKnown := d.explained[path.String()]
+		return isKnown && value != digestOfValue(valueBefore(path))
+	})
 }
 
 func (d *delayedRepairs) isEmpty() bool { return len(d.explained) == 0 }

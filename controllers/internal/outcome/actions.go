@@ -116,8 +116,5 @@ const (
 	KeyRetry     = "retryIn"  // the time until the retry
 )
 
-// Levels of verbosity.
-const (
-	// LevelElided also logs skipped applies and lost races.
-	LevelElided = 1
-)
+// LevelElided is the verbosity that also logs skipped applies and lost races.
+const LevelElided = 1

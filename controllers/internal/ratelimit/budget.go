@@ -1,6 +1,7 @@
 package ratelimit
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"time"
@@ -69,9 +70,7 @@ func (b *Budget) Spend(priority Priority, now time.Time) error {
 
 // RecordCause records why the budget is exhausted, unless a cause is known already.
 func (b *Budget) RecordCause(cause string) {
-	if b.cause == "" {
-		b.cause = cause
-	}
+	b.cause = cmp.Or(b.cause, cause)
 }
 
 // Cause returns the recorded cause and the time until the budget has recovered. After that, both are zero.

@@ -9,13 +9,6 @@ import (
 	"mycompany.io/application-operator/controllers/internal/ratelimit"
 )
 
-// withHistory returns a shallow copy of a status with another history.
-func withHistory(status *v1alpha1.ApplicationStatus, history []v1alpha1.Revision) *v1alpha1.ApplicationStatus {
-	changed := *status
-	changed.History = history
-	return &changed
-}
-
 // urgentPart returns a status without the changes of its history that can wait for the next write. For example, a restarted
 // operator finds that revision 2 has rolled out, and the stored history has only revision 1. If nothing else has changed, it
 // writes nothing. Otherwise an upgrade or a restart could cause one write for each Application.
@@ -26,7 +19,9 @@ func urgentPart(app *v1alpha1.Application, wanted *v1alpha1.ApplicationStatus) (
 	if hasStatusAlone(app) && priorityOf(&app.Status, wanted) == ratelimit.Required {
 		return wanted, true // the write is certain, so one comparison suffices
 	}
-	return withHistory(wanted, app.Status.History), false
+	urgent = new(*wanted)
+	urgent.History = app.Status.History
+	return urgent, false
 }
 
 // historyCanWait reports whether a history continues the stored one with new revisions, or has cleared the mark of its last one.

@@ -39,10 +39,10 @@ func reclaimPatch(app *v1alpha1.Application, live *fieldpath.Set) ([]byte, error
 	if err != nil {
 		return nil, fmt.Errorf("encoding the fields of the status: %w", err)
 	}
-	return takeover.LockedPatch(app, takeover.Operation{"op": "add", "path": "/metadata/managedFields", "value": append(left, metav1.ManagedFieldsEntry{
+	return takeover.LockedPatch(app, takeover.SetEntries(append(left, metav1.ManagedFieldsEntry{
 		Manager: fieldmanager.Status.Name, Operation: fieldmanager.Status.Operation, Subresource: fieldmanager.Status.Subresource, APIVersion: v1alpha1.SchemeGroupVersion.String(),
 		Time: new(metav1.Now()), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(string(fields)),
-	})})
+	})))
 }
 
 // isWiped reports whether a client has cleared the managedFields of an Application that had a status: the operator's
@@ -87,20 +87,15 @@ var beforeFirstStatusApply = managedfields.Manager{
 // ownStatusFields returns those of the given fields that belong to the operator by contract. That is the whole status, except
 // for the conditions of other controllers and the conditions list itself, which all controllers share.
 func ownStatusFields(fields *fieldpath.Set) *fieldpath.Set {
-	own := fieldpath.NewSet()
-	fields.Iterate(func(path fieldpath.Path) {
+	return managedfields.Select(fields, func(path fieldpath.Path) bool {
 		if len(path) < 2 || !path[0].Equals(statusField) {
-			return
+			return false
 		}
-		isOwn := true
 		if path[1].Equals(conditionsField) {
-			isOwn = len(path) > 2 && isOwnCondition(path[2])
+			return len(path) > 2 && isOwnCondition(path[2])
 		}
-		if isOwn {
-			own.Insert(path.Copy())
-		}
+		return true
 	})
-	return own
 }
 
 func isOwnCondition(item fieldpath.PathElement) bool {

@@ -32,17 +32,13 @@ func claimedFor(live metav1.Object, app *v1alpha1.Application) bool {
 // An apply cannot do this, because it would delete the fields that it no longer sets. The patch is valid only for the
 // resourceVersion of live.
 func OrphanPatch(live metav1.Object, app *v1alpha1.Application, labels map[string]string) ([]byte, error) {
-	references := []metav1.OwnerReference{}
-	for _, reference := range live.GetOwnerReferences() {
-		if reference.UID != app.UID {
-			references = append(references, reference)
-		}
-	}
+	references := append([]metav1.OwnerReference{}, live.GetOwnerReferences()...)
+	references = slices.DeleteFunc(references, func(reference metav1.OwnerReference) bool { return reference.UID == app.UID })
 	left := withoutOperator(live.GetManagedFields())
 	operations := []takeover.Operation{
 		// Unlike "replace", "add" also works if the field is absent.
 		{"op": "add", "path": "/metadata/ownerReferences", "value": references},
-		{"op": "add", "path": "/metadata/managedFields", "value": left},
+		takeover.SetEntries(left),
 	}
 	if managedfields.CheckSize(live) != nil {
 		return takeover.LockedPatch(live, operations...) // the labels stay, since their owners are not known

@@ -6,7 +6,6 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status/verdict"
 )
 
-// availableMessage returns the message of the condition Available.
 func availableMessage(r verdict.Rollout) string {
 	if r.Deployment == nil {
 		return rolloutMessage(r)
