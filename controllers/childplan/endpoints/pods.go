@@ -95,3 +95,9 @@ func (p *Pods) port(number int32, protocol corev1.Protocol) *corev1.ContainerPor
 func (p *Pods) declares(number int32, protocol corev1.Protocol) bool {
 	return p.port(number, protocol) != nil
 }
+
+// SameStage reports whether two versions of a Deployment with the same spec are at the same stage of their rollout, as far
+// as a Service is concerned. If so, Serving, OldPods and Bridge return the same results for both.
+func SameStage(a, b *appsv1.Deployment) bool {
+	return hasNewPod(a) == hasNewPod(b) && hasOldPods(a) == hasOldPods(b)
+}

@@ -45,7 +45,8 @@ func (r *Reporter) AnnouncePodsFailing(
 	}
 
 	mem.failure.revision = revision
-	note := fmt.Sprintf("Revision %d of Deployment %s is failing: %s", revision, deployment.Name, cmp.Or(cause, "its pods stopped serving"))
+	cause = cmp.Or(cause, "its pods stopped serving")
+	note := fmt.Sprintf("Revision %d of Deployment %s is failing: %s", revision, deployment.Name, cause)
 	r.recordEvent(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonPodsFailing, printable.Line(note, maxNote))
 	log.FromContext(ctx).Info("Pods are failing", outcome.KeyReason, v1alpha1.ReasonPodsFailing, outcome.KeyRevision, revision)
 }

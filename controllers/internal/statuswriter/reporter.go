@@ -5,9 +5,11 @@ package statuswriter
 
 import (
 	"context"
+	"fmt"
 	"sync/atomic"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -16,9 +18,11 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/ratelimit"
+	"mycompany.io/application-operator/controllers/internal/status"
 )
 
 // Reporter applies the status of Applications, and records their Events.
@@ -71,4 +75,16 @@ func (r *Reporter) Report(
 // CountApply counts an apply to an Application in the metrics. It has the signature of ssa.Options.AfterWrite.
 func (r *Reporter) CountApply(_ *ownership.Intent, action ssa.Action, err error) {
 	r.Metrics.Applies.WithLabelValues(v1alpha1.Kind, string(outcome.OfApply(string(action), err))).Inc()
+}
+
+// ReportUnread reports an Application that cannot be read whole. The API server fails every apply to an object that does not
+// have the types of its own schema, as after a change of the CustomResourceDefinition. An Event then has the message.
+func (r *Reporter) ReportUnread(ctx context.Context, app *v1alpha1.Application, mem *Memory, cause string) error {
+	derived := status.OfUnread(app, cause, r.Clock.Now())
+	err := r.Report(ctx, app, mem, &derived)
+	if internalErrorMessage(err) == "" {
+		return err
+	}
+	r.recordEvent(app, nil, corev1.EventTypeWarning, v1alpha1.ReasonInvalid, printable.Line(derived.Message, maxNote))
+	return fmt.Errorf("%s: %w", cause, err)
 }

@@ -8,7 +8,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
 
@@ -44,4 +46,20 @@ func listRemaining(children []ownership.Object) string {
 		return ""
 	}
 	return ": " + strings.Join(names, " and ")
+}
+
+// OfUnread returns the message for an Application that cannot be read whole.
+func OfUnread(cause string) string { return "The children are not updated, because " + cause }
+
+// OfFailure returns the message for a failure to set the finalizer or to orphan a child.
+func OfFailure(app *v1alpha1.Application, failed *outcome.Result) string {
+	cause := rejectionMessage(desired.SourcesOf(app), failed)
+	if app.DeletionTimestamp.IsZero() {
+		return "The Application cannot be reconciled. " + cause
+	}
+	step := "remove its finalizer"
+	if failed.Kind != v1alpha1.Kind {
+		step = "orphan " + failed.Describe()
+	}
+	return fmt.Sprintf("Application %s is being deleted, and waits for the operator to %s. %s", app.Name, step, cause)
 }
