@@ -7,6 +7,7 @@ replace mycompany.io/application-operator => ../../..
 require (
 	github.com/chromedp/cdproto v0.162.7
 	github.com/chromedp/chromedp v0.25.0
+	k8s.io/client-go v0.37.4
 	mycompany.io/application-operator v0.0.0
 )
 
@@ -61,7 +62,6 @@ require (
 	k8s.io/apiextensions-apiserver v0.37.4 // indirect
 	k8s.io/apimachinery v0.37.4 // indirect
 	k8s.io/apiserver v0.37.4 // indirect
-	k8s.io/client-go v0.37.4 // indirect
 	k8s.io/klog/v2 v2.140.0 // indirect
 	k8s.io/kube-openapi v0.0.0-20260821135717-be32def86098 // indirect
 	k8s.io/utils v0.0.0-20261209134722-0fdc4ec4e9cd // indirect

@@ -15,10 +15,13 @@ var _ = Describe("A Service that selects a main and a canary Deployment", withCo
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web, track: stable}},
   template: {metadata: {labels: {app: web, track: stable}}, spec: {containers: [{name: app, image: 'a:1'}]}}}}
 `
+		canary = `---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web-canary}, spec: {selector: {matchLabels: {app: web, track: canary}},
+  template: {metadata: {labels: {app: web, track: canary}}, spec: {containers: [{name: app, image: 'a:1'}]}}}}
+`
 		service = "---\n{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}\n"
 		advice  = "it serves several workloads (deployment/web, deployment/web-canary)"
 	)
-	canary := strings.NewReplacer("name: web", "name: web-canary", "stable", "canary").Replace(stable)
 	servedPods := func(ctx context.Context) []string {
 		return strings.Fields(kubectlInNamespace(ctx, "", "get", "endpointslices", "--selector=kubernetes.io/service-name=web",
 			"--output=jsonpath={..targetRef.name}"))
