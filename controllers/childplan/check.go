@@ -73,7 +73,7 @@ type set struct {
 }
 
 func (s set) checkApply(c *Child) (wait string, toDryRun []desired.ID, err error) {
-	rules := []func(*Child) (string, error){s.waitForAdoption, s.waitForOwnPods, s.waitForNeeded, s.waitForEntrance, s.waitForEndpoints}
+	rules := []func(*Child) (string, error){s.waitForAdoption, s.waitBeforeExposing, s.waitForNeeded, s.waitForEntrance, s.waitForEndpoints}
 	for _, rule := range rules {
 		if wait, err := rule(c); wait != "" || err != nil {
 			return wait, nil, err

@@ -14,9 +14,9 @@ import (
 	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
-// migrated returns the live object as it is once the operator has folded the entries of legacy managers into its own,
+// withoutEndedClaims returns the live object as it is once the operator has folded the entries of legacy managers into its own,
 // and has dropped the claims of a retired autoscaler and of one-time managers. It returns the object itself if none of that is pending.
-func (in *Input) migrated() (ownership.Object, error) {
+func (in *Input) withoutEndedClaims() (ownership.Object, error) {
 	live := in.Live
 	isPaused := in.App.Spec.Paused && !in.Resume
 	if live == nil || isPaused || in.KeepClaims {

@@ -80,7 +80,7 @@ func Decide(in Input) (*Action, error) {
 	}
 
 	// Plan the apply as it will be after the migration of former managers.
-	live, err := in.migrated()
+	live, err := in.withoutEndedClaims()
 	if err != nil {
 		return nil, err
 	}

@@ -21,9 +21,9 @@ import (
 // has scaled the Deployment by hand, and a release then brings an image with authentication, and expose: LoadBalancer. The conflict
 // holds that image back, so the load balancer has to wait too.
 
-// waitForOwnPods holds back the publication of other pods than those of the spec: the pods of an earlier release, or of a
+// waitBeforeExposing holds back the publication of other pods than those of the spec: the pods of an earlier release, or of a
 // stranger's Deployment.
-func (s set) waitForOwnPods(c *Child) (string, error) {
+func (s set) waitBeforeExposing(c *Child) (string, error) {
 	deployment := s.byID(desired.DeploymentID)
 	if deployment == nil || !deployment.isStuck() {
 		return "", nil
