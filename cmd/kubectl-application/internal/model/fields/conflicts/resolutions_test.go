@@ -3,6 +3,7 @@ package conflicts
 import (
 	"testing"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 )
 
@@ -12,17 +13,19 @@ func TestOnlyAFieldThatCanCostEndpointsIsCheckedAlone(t *testing.T) {
 		object appobject.ID
 		field  string
 		count  int
+		policy v1alpha1.ConflictPolicy
 		want   bool
 	}{
 		"the only conflict":       {object: appobject.Deployment, field: container + ".image", count: 1, want: true},
 		"an image among others":   {object: appobject.Deployment, field: container + ".image", count: 2},
+		"an image under Yield":    {object: appobject.Deployment, field: container + ".image", count: 2, policy: v1alpha1.ConflictYield, want: true},
 		"a port among others":     {object: appobject.Deployment, field: container + `.ports[containerPort=80,protocol="TCP"].name`, count: 2, want: true},
 		"a label among others":    {object: appobject.Deployment, field: ".spec.template.metadata.labels.tier", count: 2, want: true},
 		"a field of the Service":  {object: appobject.Service, field: ".spec.type", count: 2, want: true},
 		"a label among very many": {object: appobject.Deployment, field: ".spec.template.metadata.labels.tier", count: maxChecked + 1},
 	} {
 		conflict := &Conflict{}
-		conflict.Object, conflict.Field = row.object, row.field
+		conflict.Object, conflict.Field, conflict.Policy = row.object, row.field, row.policy
 		if got := needsCheck(conflict, row.count); got != row.want {
 			t.Errorf("%s: got %t, want %t", name, got, row.want)
 		}
