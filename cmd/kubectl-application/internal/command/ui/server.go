@@ -149,9 +149,9 @@ func (s *server) application(ctx context.Context, c *kube.Client, from *source) 
 	from.kinds.Add(found)
 
 	// The API server has answered, so a slow list of Events costs only those details.
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("the API server is slow, so some details are missing"))
 	defer cancel()
-	detailsErr := found.ReadDetails(ctx, from.client)
+	detailsErr := errors.Join(found.ReadDetails(ctx, from.client), context.Cause(ctx))
 	app, err := page.Of(s.target(c.Namespace), found, s.redact)
 	p := page.Page{Applications: []page.Application{app}, Redacted: s.redact, Trouble: errors.Join(found.Err(), detailsErr, err, found.Incomplete)}
 	for _, child := range owners.Children(found) {
