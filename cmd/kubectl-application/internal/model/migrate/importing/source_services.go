@@ -113,19 +113,19 @@ func (s *Source) workloadsOf(service *unstructured.Unstructured) (references []s
 }
 
 // CheckOwnService fails if an Application would adopt a Service that another workload needs. A restored Service was its own before.
-func CheckOwnService(ctx context.Context, c *kube.Client, s *snapshot.State) error {
+func CheckOwnService(ctx context.Context, c *kube.Client, s *snapshot.State) (warnings []string, err error) {
 	service, err := s.Child(appobject.Service)
 	if err != nil || service.Intent == nil || service.Live == nil || service.IsAdopted() || adoption.LooksRestored(service.Live, s.App) {
-		return nil //nolint:nilerr // the Application has no Service
+		return nil, err
 	}
 	source := &Source{deployment: service.Live, neighbours: &Objects{}}
-	source.neighbours.listWorkloads(ctx, c)
+	warnings = source.neighbours.listWorkloads(ctx, c)
 	others := slices.DeleteFunc(source.workloadsOf(service.Live), func(reference string) bool { return reference == "deployment/"+s.App.Name })
 	if len(others) == 0 {
-		return nil
+		return warnings, nil
 	}
-	return fmt.Errorf("%s also serves %s, and retiring the Application must not delete it: keep the Service's manifest, "+
-		"and remove expose and the Service's other fields from the Application", service.Reference(), words.JoinFirst(others))
+	return nil, fmt.Errorf("%s also serves %s, and retiring the Application must not delete it. Delete that workload if it is retired. Otherwise "+
+		"keep the Service's manifest, and remove expose and the Service's other fields from the Application", service.Reference(), words.JoinFirst(others))
 }
 
 func selectorOf(service *unstructured.Unstructured) labels.Selector {
