@@ -8,7 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// details checks what the pages show for unusual Applications, and what an update preserves.
+// details checks the pages of unusual Applications, and that an update preserves the filter and the focus.
 func details(t *testing.T, w *world, browser context.Context, address string) {
 	t.Helper()
 	const (

@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 )
 
-// changedFields returns the fields in which an Application differs after an apply, in sorted order. It omits what the tools and
-// the operator add to the file's content, because the real apply or the next reconcile adds that again.
+// changedFields returns the fields in which an Application differs after an apply, in sorted order. It omits the metadata that
+// the tools and the operator add, because the real apply or the next reconcile adds it again.
 func changedFields(live, applied *unstructured.Unstructured) []fieldpath.Path {
 	marks := deploytools.Unmark(live).Omitted
 	marks = append(marks, fieldmanager.HelmReleaseAnnotation, deploytools.ArgoCDInstallationID, corev1.LastAppliedConfigAnnotation)
