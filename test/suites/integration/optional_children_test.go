@@ -166,6 +166,13 @@ var _ = Describe("spec.route", func() {
 		Expect(mustGet(ctx, route).Spec.ParentRefs).To(HaveLen(1))
 		given(ctx, released(3, 6, through("{name: internal}, {name: public}")))
 		Expect(mustGet(ctx, route).Spec.ParentRefs).To(HaveLen(2))
+
+		By("changing only the path")
+		scale(ctx, "kubectl", 7)
+		before := snapshot(mustGet(ctx, route))
+		write(ctx, released(4, 6, "expose: ClusterIP, route: {parentRefs: [{name: internal}, {name: public}], pathPrefix: /admin}"))
+		Eventually(ctx, application).Should(waitToPublish("HTTPRoute"))
+		Expect(snapshot(mustGet(ctx, route))).To(Equal(before))
 	})
 
 	It("reports a missing CRD or permission, recovers without a restart, and reflects the route's status in Reachable", func(ctx SpecContext) {
