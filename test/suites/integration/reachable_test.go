@@ -43,6 +43,15 @@ var _ = Describe("The Reachable condition", func() {
 			HaveField("Status.Address", "192.0.2.7")))
 	})
 
+	DescribeTable("counts the port of an init container only if that container keeps running", func(ctx SpecContext, policy, reason string) {
+		given(ctx, "{"+exposed+", initContainers: [{name: proxy, image: b, restartPolicy: "+policy+", ports: [{name: proxy, containerPort: 81}]}], "+
+			"service: {spec: {ports: [{port: 8080, targetPort: proxy}]}}}")
+		Expect(meta.FindStatusCondition(mustGet(ctx, application).Status.Conditions, v1alpha1.ConditionReachable).Reason).To(Equal(reason))
+	},
+		Entry("as a sidecar does", "Always", v1alpha1.ReasonReachable),
+		Entry("unlike an ordinary one", "null", v1alpha1.ReasonPortWithoutTarget),
+	)
+
 	DescribeTable("is False after another manager has", func(ctx SpecContext, patch, reason string) {
 		given(ctx, "{"+exposed+", conflictPolicy: Yield}")
 		edit(ctx, "other", serviceStub(), patch)
