@@ -98,6 +98,25 @@ func TestOverlappingReconcileKeepsAScaleToZero(t *testing.T) {
 	f.want(view{Image: "web:1", Synced: "True/Synced"})
 }
 
+// strippingClient reads as a cache with the transform cache.TransformStripManagedFields does.
+type strippingClient struct{ client.Client }
+
+func (c strippingClient) Get(ctx context.Context, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
+	defer object.SetManagedFields(nil)
+	return c.Client.Get(ctx, key, object, options...)
+}
+
+func TestPodsReturnFromZeroIfTheCacheStripsManagedFields(t *testing.T) {
+	f := newFixture(t, `{"image": "web:1", "replicas": 2}`)
+	f.reconciler.Client = strippingClient{admin}
+	f.reconcile()
+	f.editSpec(`{"replicas": 0}`)
+	f.reconcile()
+	f.editSpec(`{"replicas": 2}`)
+	f.reconcile()
+	f.wantReplicas(2)
+}
+
 func TestConflictNamesTheManagerOfAPatchedZero(t *testing.T) {
 	f := newFixture(t, `{"image": "web:1", "replicas": 2}`)
 	f.reconcile()
