@@ -189,6 +189,26 @@ func TestAddedVariableCostsNoPlanAtRest(t *testing.T) {
 	}
 }
 
+func TestOpenHotfixCostsAsMuchAsUnderShare(t *testing.T) {
+	allocations := func(policy v1alpha1.HotfixPolicy) float64 {
+		r, s := appAtRest(t, false)
+		app := s.cached["Application"].(*v1alpha1.Application)
+		app.Spec.HotfixPolicy = policy
+		app.ManagedFields = append(app.ManagedFields, fixture.OwnedFields("kubectl", byApply, `{"f:spec":{"f:image":{}}}`))
+		deployment := claimInTemplate(s, "kubectl-set", `{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}`)
+		deployment.Spec.Template.Spec.Containers[0].Image = "registry.example/web:hotfix"
+		return testing.AllocsPerRun(20, func() {
+			r.memories.of = nil
+			if _, err := reconcileOnce(t, r); err != nil || s.status.ConflictCount != 1 {
+				t.Fatalf("got the error %v and %d conflicts, want one conflict", err, s.status.ConflictCount)
+			}
+		})
+	}
+	if share, none := allocations(v1alpha1.HotfixShare), allocations(""); none > 1.2*share {
+		t.Errorf("a reconcile makes %.0f allocations without a policy, and %.0f under Share", none, share)
+	}
+}
+
 // BenchmarkReleaseAfterRolloutRestart compares the hotfix policies when kubectl owns only its restart annotation and a variable
 // that the spec lacks, so that there is nothing to absorb. A release is one reconcile that applies, and one for each status of its
 // rollout. The policies take turns.

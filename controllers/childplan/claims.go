@@ -1,6 +1,8 @@
 package childplan
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -10,18 +12,38 @@ import (
 	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
 	"mycompany.io/application-operator/applyconfigs/ssa/takeover"
 	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
-// withoutEndedClaims returns the live object as it is once the operator has folded the entries of legacy managers into its own,
-// and has dropped the claims of a retired autoscaler and of one-time managers. It returns the object itself if none of that is pending.
-func (in *Input) withoutEndedClaims() (ownership.Object, error) {
-	live := in.Live
+// planAfterEndedClaims plans the apply as it will be once the operator has ended all stale claims. The plan's Live is the input's
+// own object if no claim ends.
+func (in *Input) planAfterEndedClaims(options planner.Options) (*planner.Plan, error) {
 	isPaused := in.App.Spec.Paused && !in.Resume
-	if live == nil || isPaused || in.KeepClaims {
-		return live, nil
+	if in.Live == nil || isPaused || in.KeepClaims {
+		return planner.New(in.Intent, in.Live, options)
 	}
+	live, err := in.withoutRetiredClaims()
+	if err != nil {
+		return nil, err
+	}
+	plan, err := planner.New(in.Intent, live, options)
+	if err != nil || !metav1.IsControlledBy(live, in.App) || !in.mayEndHotfix(plan) {
+		return plan, err
+	}
+
+	ended, err := in.withoutEndedHotfixes(live)
+	if err != nil || ended == live {
+		return plan, err
+	}
+	return planner.New(in.Intent, ended, options)
+}
+
+// withoutRetiredClaims returns the live object as it is once the operator has folded the entries of legacy managers into its own,
+// and has dropped the claims of a retired autoscaler and, under Absorb, those that it shares with kubectl.
+func (in *Input) withoutRetiredClaims() (ownership.Object, error) {
+	live := in.Live
 	folded, err := takeover.MergeUpdateEntries(live, sets.List(fieldmanager.Former(live, in.LegacyManagers)), fieldmanager.Operator)
 	if err != nil {
 		return nil, err
@@ -41,13 +63,31 @@ func (in *Input) withoutEndedClaims() (ownership.Object, error) {
 		}
 	}
 	if in.App.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
-		live, err = takeover.DropShared(in.Intent, live, managedfields.Manager.IsStandardKubectl)
-		if err != nil {
-			return nil, err
-		}
+		return takeover.DropShared(in.Intent, live, managedfields.Manager.IsStandardKubectl)
 	}
+	return live, nil
+}
 
-	// One-time managers lose the values that the spec has. A spec that omits a field has its default.
+// mayEndHotfix reports whether a one-time manager owns a field that does not conflict. That spares an open hotfix the search for
+// equal values, which costs more than the plan.
+func (in *Input) mayEndHotfix(plan *planner.Plan) bool {
+	oneTime := slices.DeleteFunc(slices.Clone(plan.Live.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool {
+		return !hotfix.IsOneTime(in.App, in.OneTimeManagers, managedfields.ManagerOf(&entry))
+	})
+	if len(oneTime) == 0 {
+		return false
+	}
+	conflicting := fieldpath.NewSet()
+	for _, c := range plan.Conflicts {
+		conflicting.Insert(c.Path)
+	}
+	claims, _ := managedfields.Parse(oneTime) // an entry that cannot be decoded claims nothing
+	return !claims.AllFields().Leaves().Difference(conflicting).Empty()
+}
+
+// withoutEndedHotfixes returns an object as it is once one-time managers have lost the values that the spec has. A spec that omits
+// a field has its default. It returns the object itself if they lose none.
+func (in *Input) withoutEndedHotfixes(live ownership.Object) (ownership.Object, error) {
 	protected := hotfix.Protected(in.App, hotfix.Child{Row: in.Row, Live: live, Desired: in.Intent})
 	losesClaims := func(m managedfields.Manager) bool {
 		if protected.Has(m) {
@@ -61,7 +101,7 @@ func (in *Input) withoutEndedClaims() (ownership.Object, error) {
 		}
 		return losesClaims(m)
 	}
-	live, err = takeover.DropDefaults(in.Types, in.Intent, live, losesDefaults)
+	live, err := takeover.DropDefaults(in.Types, in.Intent, live, losesDefaults)
 	if err != nil {
 		return nil, err
 	}
