@@ -48,7 +48,17 @@ var (
 // apply runs kubectl apply.
 func (j *journey) apply(manifests string, flags ...string) {
 	j.t.Helper()
-	command, err := j.env.KubectlCommand(j.t.Context(), append([]string{"apply", "--filename=-", "--namespace=" + j.namespace}, flags...)...)
+	j.send(manifests, append([]string{"apply"}, flags...)...)
+}
+
+// send passes manifests to a command of kubectl.
+func (j *journey) send(manifests string, args ...string) {
+	j.t.Helper()
+	args = append(args, "--filename=-", "--namespace="+j.namespace)
+	if j.stepper != nil {
+		args = append(args, "--server="+j.stepper.url)
+	}
+	command, err := j.env.KubectlCommand(j.t.Context(), args...)
 	j.Expect(err).NotTo(HaveOccurred())
 	command.Stdin = strings.NewReader(manifests)
 	output, err := command.CombinedOutput()
@@ -71,11 +81,17 @@ func hasManifest(source []*unstructured.Unstructured, object *unstructured.Unstr
 	})
 }
 
-// sync applies the manifests and prunes the other objects of the previous sync, with kustomize-controller's options.
+// sync expects a sync of Flux to succeed.
 func (j *journey) sync(manifests string) {
 	j.t.Helper()
+	j.Expect(j.trySync(manifests)).To(Succeed())
+}
+
+// trySync applies the manifests and prunes the other objects of the previous sync, with kustomize-controller's options.
+func (j *journey) trySync(manifests string) error {
+	j.t.Helper()
 	const group, manager = "kustomize.toolkit.fluxcd.io", "kustomize-controller"
-	controller := ssa.NewResourceManager(j.env.Client, nil, ssa.Owner{Field: manager, Group: group})
+	controller := ssa.NewResourceManager(j.writer(), nil, ssa.Owner{Field: manager, Group: group})
 	objects := j.objectsOf(manifests)
 	controller.SetOwnerLabels(objects, "shop", "flux-system")
 	options := ssa.DefaultApplyOptions()
@@ -89,7 +105,9 @@ func (j *journey) sync(manifests string) {
 			{Name: manager, OperationType: metav1.ManagedFieldsOperationUpdate},
 		},
 	}
-	j.Expect(controller.ApplyAll(j.t.Context(), objects, options)).Error().NotTo(HaveOccurred())
+	if _, err := controller.ApplyAll(j.t.Context(), objects, options); err != nil {
+		return err
+	}
 	stale := slices.DeleteFunc(j.inventory, func(old *unstructured.Unstructured) bool { return hasManifest(objects, old) })
 	j.Expect(controller.DeleteAll(j.t.Context(), stale, ssa.DeleteOptions{
 		PropagationPolicy: metav1.DeletePropagationBackground,
@@ -97,4 +115,5 @@ func (j *journey) sync(manifests string) {
 		Exclusions:        map[string]string{group + "/prune": "disabled"},
 	})).Error().NotTo(HaveOccurred())
 	j.inventory = objects
+	return nil
 }
