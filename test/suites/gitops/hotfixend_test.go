@@ -25,8 +25,8 @@ import (
 // Each case has a deploy tool, an edit that puts the hotfix into the Application but not into the deployed file, and a next step.
 // The file has version 1 of the image, the hotfix has version 2, and the later releases have versions 3 and 4.
 
-// deployer is a tool that deploys the Application's file.
-type deployer struct {
+// fileDeployer is a tool that deploys the Application's file.
+type fileDeployer struct {
 	name   string
 	deploy func(j *journey, manifests string)
 	// syncsGit is set if the tool undoes the apply of a local file. With any other tool, that file is the deployed one.
@@ -35,7 +35,7 @@ type deployer struct {
 	looksLikeEdits bool
 }
 
-var deployers = []deployer{
+var fileDeployers = []fileDeployer{
 	{name: "client-side kubectl", deploy: withKubectl.deploy},
 	{name: "server-side kubectl", deploy: withKubectlServerSide.deploy},
 	{name: "a pipeline's field manager", deploy: func(j *journey, manifests string) { j.apply(manifests, "--field-manager=pipeline") }},
@@ -74,11 +74,11 @@ type clusterStep struct {
 	name string
 	play func(*journey)
 	// isFor, if set, selects the tools under which the step exists.
-	isFor func(deployer) bool
+	isFor func(fileDeployer) bool
 }
 
-func syncsGit(by deployer) bool { return by.syncsGit }
-func isFlux(by deployer) bool   { return by.name == withFlux.name }
+func syncsGit(by fileDeployer) bool { return by.syncsGit }
+func isFlux(by fileDeployer) bool   { return by.name == withFlux.name }
 
 const noEdit = "no edit"
 
@@ -137,7 +137,7 @@ func fileOf(version int, further string) string {
 }
 
 type hotfixEnd struct {
-	by         deployer
+	by         fileDeployer
 	edit, next clusterStep
 }
 
@@ -156,7 +156,7 @@ var reportedEnds = []string{
 
 // hotfixEnds returns all cases, or under FULL=0 the reported ones and a seeded sample.
 func hotfixEnds() (cases []hotfixEnd) {
-	for _, by := range deployers {
+	for _, by := range fileDeployers {
 		exists := func(step clusterStep) bool { return step.isFor == nil || step.isFor(by) }
 		for _, edit := range editsInCluster {
 			for _, next := range stepsBeforeStaleFile {

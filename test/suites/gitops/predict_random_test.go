@@ -258,7 +258,7 @@ func (tr *trial) effects(after *unstructured.Unstructured) map[string]string {
 			}
 			continue
 		}
-		switch isDropped := sets(tr.previous, path) && !sets(tr.manifest, path); {
+		switch isDropped := hasField(tr.previous, path) && !hasField(tr.manifest, path); {
 		case !reflect.DeepEqual(old, ownership.ValueAt(after.Object, path)):
 			if !ownership.IsKey(path) {
 				effects[path.String()] = "Overwritten"
@@ -277,8 +277,8 @@ func (tr *trial) effects(after *unstructured.Unstructured) map[string]string {
 	return effects
 }
 
-// sets reports whether a manifest sets a field of the stored object.
-func sets(manifest *unstructured.Unstructured, path fieldpath.Path) bool {
+// hasField reports whether a manifest sets a field of the stored object.
+func hasField(manifest *unstructured.Unstructured, path fieldpath.Path) bool {
 	isText := len(path) == 2 && path[0].String() == ".data" &&
 		ownership.ValueAt(manifest.Object, fieldpath.Path{fieldpath.FieldNameElement("stringData"), path[1]}) != nil
 	return isText || ownership.ValueAt(manifest.Object, path) != nil
@@ -297,7 +297,7 @@ func (tr *trial) addOwnEffects(effects map[string]string, after *unstructured.Un
 		}
 	}
 	for path := range candidates.Leaves().All() {
-		if field := path.String(); effects[field] == "" && field != ".spec.replicas" && sets(tr.previous, path) && !sets(tr.manifest, path) && sets(after, path) {
+		if field := path.String(); effects[field] == "" && field != ".spec.replicas" && hasField(tr.previous, path) && !hasField(tr.manifest, path) && hasField(after, path) {
 			effects[field] = "Stays"
 		}
 	}
