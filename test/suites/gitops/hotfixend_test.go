@@ -88,7 +88,9 @@ var editsInCluster = []clusterStep{
 	{name: "an edit during a pause", play: inTurn(editing("kubectl-edit", "paused: true"), editing("kubectl-edit", "image: 'shop:2'"))},
 	{name: "a dashboard", play: editing("dashboard", "image: 'shop:2'")},
 	{name: "get, sed and replace", play: func(j *journey) {
-		j.send(strings.ReplaceAll(j.kubectl("get", "appl/web", "--output=yaml"), "shop:1", "shop:2"), "replace")
+		// kubectl would copy the resourceVersion into its annotation, and the next client-side apply would then be rejected.
+		sed := strings.NewReplacer("shop:1", "shop:2", "resourceVersion:", "# resourceVersion:")
+		j.send(sed.Replace(j.kubectl("get", "appl/web", "--output=yaml")), "replace")
 	}},
 	{name: "a local client-side apply", isFor: syncsGit, play: func(j *journey) { j.apply(fileOf(2, "")) }},
 	{name: "a local server-side apply", isFor: syncsGit, play: func(j *journey) { withKubectlServerSide.deploy(j, fileOf(2, "")) }},
