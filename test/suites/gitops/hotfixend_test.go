@@ -148,6 +148,7 @@ func (c hotfixEnd) name() string { return c.by.name + ", " + c.edit.name + ", " 
 // reportedEnds are the cases that have lost a hotfix or blocked a release. Each sample has them.
 var reportedEnds = []string{
 	"server-side Argo CD, a local client-side apply, the stale file",
+	"client-side Argo CD, a local server-side apply, the stale file",
 	"Flux, kubectl edit, a failed sync, another edit and the stale file",
 	"Flux, kubectl edit, a failed sync, a removal and the stale file",
 	"Flux, an edit during a pause, a failed sync, another edit and the stale file",
