@@ -82,12 +82,25 @@ func Child(kind *desired.Kind, object ownership.Object) (ownership.Object, error
 	if !isUnstructured {
 		return object, nil
 	}
-
 	child := kind.New()
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, child); err != nil {
-		return child, fmt.Errorf("reading %s %s: %w", kind.Kind, content.GetName(), err)
+	return child, convert(content, child)
+}
+
+// As is like [Child], for a caller that knows the Go type.
+func As[T any](object ownership.Object) (*T, error) {
+	content, isUnstructured := object.(*unstructured.Unstructured)
+	if !isUnstructured {
+		return any(object).(*T), nil
 	}
-	return child, nil
+	child := new(T)
+	return child, convert(content, child)
+}
+
+func convert[T any](content *unstructured.Unstructured, into T) error {
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, into); err != nil {
+		return fmt.Errorf("reading %s %s: %w", content.GetKind(), content.GetName(), err)
+	}
+	return nil
 }
 
 // readable decodes data, which is the field at path. Only if that fails does it search for the unreadable parts, and

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // A Service changes at once, but its pods are replaced one by one. If a rollout renames the port web to http, a Service
@@ -40,8 +41,8 @@ func Bridge(
 		return desired, nil
 	}
 	interim := desired.Object()
-	liveService, liveErr := typed[corev1.Service](live)
-	desiredService, desiredErr := typed[corev1.Service](interim)
+	liveService, liveErr := decode.As[corev1.Service](live)
+	desiredService, desiredErr := decode.As[corev1.Service](interim)
 	if err := errors.Join(liveErr, desiredErr); err != nil {
 		return nil, err
 	}

@@ -12,8 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -21,6 +19,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/planner"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // Child is the state of a Deployment or Service, with its pending applies.
@@ -94,7 +93,7 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 	if deployment.Live == nil || !changesPortsOrLabels(deployment.Difference) {
 		return Proceed, nil
 	}
-	pods, err := typed[appsv1.Deployment](deployment.Live)
+	pods, err := decode.As[appsv1.Deployment](deployment.Live)
 	switch {
 	case err != nil || ptr.Deref(pods.Spec.Replicas, 1) == 0:
 		return Proceed, err
@@ -104,8 +103,8 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 		return Proceed, nil
 	}
 	nextPods, predictErr := predict[appsv1.Deployment](deployment)
-	live, liveErr := typed[corev1.Service](service.Live)
-	desiredService, desiredErr := typed[corev1.Service](service.Desired.Object())
+	live, liveErr := decode.As[corev1.Service](service.Live)
+	desiredService, desiredErr := decode.As[corev1.Service](service.Desired.Object())
 	if err := errors.Join(predictErr, liveErr, desiredErr); err != nil || nextPods == nil {
 		return Proceed, err
 	}
@@ -167,14 +166,14 @@ func checkService(deployment, service *Child) (Verdict, error) {
 		return Proceed, err
 	}
 	if service.Live == nil {
-		desiredDeployment, err := typed[appsv1.Deployment](deployment.Desired.Object())
+		desiredDeployment, err := decode.As[appsv1.Deployment](deployment.Desired.Object())
 		if err != nil {
 			return Proceed, err
 		}
 		reached := func(d *appsv1.Deployment) int { return count(reachedPorts(&next.Spec, &d.Spec.Template, anyPort)) }
 		return waitIf(reached(pods) == 0 && reached(desiredDeployment) > 0), nil
 	}
-	live, err := typed[corev1.Service](service.Live)
+	live, err := decode.As[corev1.Service](service.Live)
 	if err != nil {
 		return Proceed, err
 	}
@@ -216,25 +215,13 @@ func waitIf(wait bool) Verdict {
 // predict returns a child as it is after its steps. The result is nil if they conflict, which the API server will report.
 func predict[T appsv1.Deployment | corev1.Service](child *Child) (*T, error) {
 	if len(child.Steps) == 0 {
-		return typed[T](child.Live)
+		return decode.As[T](child.Live)
 	}
 	merged, _, err := planner.Merge(child.Live, child.Steps)
 	if merged == nil {
 		return nil, err
 	}
-	return typed[T](merged)
-}
-
-func typed[T appsv1.Deployment | corev1.Service](object ownership.Object) (*T, error) {
-	content, isUnstructured := object.(*unstructured.Unstructured)
-	if !isUnstructured {
-		return any(object).(*T), nil
-	}
-	converted := new(T)
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, converted); err != nil {
-		return nil, fmt.Errorf("reading %s %s: %w", content.GetKind(), content.GetName(), err)
-	}
-	return converted, nil
+	return decode.As[T](merged)
 }
 
 // hasOutdatedPods reports whether the pods would be replaced if the Deployment could be fully updated.

@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/planner"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // Retarget returns a fallback intent for a Service that cannot be updated while its pods change, because its apply conflicts,
@@ -22,8 +23,8 @@ import (
 func Retarget(
 	types apimanagedfields.TypeConverter, desired *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment,
 ) (*ownership.Intent, error) {
-	liveService, liveErr := typed[corev1.Service](live)
-	next, desiredErr := typed[corev1.Service](desired.Object())
+	liveService, liveErr := decode.As[corev1.Service](live)
+	next, desiredErr := decode.As[corev1.Service](desired.Object())
 	object, ownErr := ownFields(types, desired, live)
 	if err := errors.Join(liveErr, desiredErr, ownErr); err != nil || len(next.Spec.Ports) == 0 {
 		return nil, err
@@ -35,7 +36,7 @@ func Retarget(
 		}
 		changed = true
 	}
-	own, err := typed[corev1.Service](object)
+	own, err := decode.As[corev1.Service](object)
 	if err != nil {
 		return nil, err
 	}
