@@ -82,6 +82,12 @@ func isDropped(target podPort, before, after portSet) bool {
 	return before.Has(target) && !after.Has(target)
 }
 
+// LosesPods reports whether fewer ports of a Service reach the pods of one template than those of an earlier one.
+func LosesPods(service *corev1.ServiceSpec, before, after *corev1.PodTemplateSpec) bool {
+	stillListens := func(target podPort) bool { return !isDropped(target, declaredPorts(before), declaredPorts(after)) }
+	return count(reachedPorts(service, after, stillListens)) < count(reachedPorts(service, before, anyPort))
+}
+
 func targetOf(port corev1.ServicePort) intstr.IntOrString {
 	if port.TargetPort.Type == intstr.String {
 		return port.TargetPort
