@@ -42,6 +42,8 @@ var exposures = []struct {
 type workloadValues struct {
 	Image    string
 	Replicas int32
+	// Argument is the only one, or empty.
+	Argument string
 }
 
 var firstWorkload = workloadValues{Image: "shop:1", Replicas: 1}
@@ -52,12 +54,15 @@ type sweptHotfix struct {
 	manager string
 	// left is the workload that the hotfix leaves.
 	left workloadValues
+	// undoes is the argument of a second release, which the hotfix removes again.
+	undoes string
 }
 
 var sweptHotfixes = []sweptHotfix{
 	{name: "no hotfix", left: firstWorkload},
 	{name: "a scale", manager: "kubectl", left: workloadValues{Image: "shop:1", Replicas: 2}},
 	{name: "a hotfix of the image", manager: "kubectl-set", left: workloadValues{Image: "shop:hotfix", Replicas: 1}},
+	{name: "an undo", manager: "kubectl", left: firstWorkload, undoes: "--bad"},
 }
 
 // entranceCase is one Application whose file goes from one exposure to another.
@@ -83,7 +88,8 @@ func entranceCases() (cases []*entranceCase) {
 					cases = append(cases, &entranceCase{
 						app:   namedApp(fmt.Sprint("case-", len(cases))),
 						title: fmt.Sprintf("from %s to %s with %s, beside %s", from.name, to.name, image, hotfix.name),
-						from:  from.exposure, to: to.exposure, hotfix: hotfix, released: workloadValues{Image: image, Replicas: 1},
+						from:  from.exposure, to: to.exposure, hotfix: hotfix,
+						released: workloadValues{Image: image, Replicas: 1, Argument: hotfix.undoes},
 					})
 				}
 			}
@@ -128,6 +134,7 @@ func playEntranceCases(ctx context.Context, cases []*entranceCase) {
 		}
 	}
 	step("rolling out the first file", (*entranceCase).applyFirstFile, (*entranceCase).awaitHistory)
+	step("releasing the argument that will be undone", (*entranceCase).releaseArgument, (*entranceCase).awaitSynced)
 	step("making the hotfix", (*entranceCase).makeHotfix, (*entranceCase).awaitHotfix)
 
 	By("predicting the new file")
@@ -150,12 +157,18 @@ func playEntranceCases(ctx context.Context, cases []*entranceCase) {
 }
 
 func (c *entranceCase) file(w workloadValues, e exposure, further string) string {
-	spec := fmt.Sprintf("{%s image: '%s', replicas: %d, port: 8080, %s}", further, w.Image, w.Replicas, e.inSpec())
+	spec := fmt.Sprintf("{%s image: '%s', replicas: %d, args: [%s], port: 8080, %s}", further, w.Image, w.Replicas, w.Argument, e.inSpec())
 	return strings.Replace(manifest(spec), "name: web", "name: "+string(c.app), 1)
 }
 
 func (c *entranceCase) applyFirstFile(ctx context.Context) {
 	Expect(env.ApplyYAML(ctx, "author", namespace, c.file(firstWorkload, c.from, ""))).To(Succeed())
+}
+
+func (c *entranceCase) releaseArgument(ctx context.Context) {
+	second := firstWorkload
+	second.Argument = c.hotfix.undoes
+	Expect(env.ApplyYAML(ctx, "author", namespace, c.file(second, c.from, ""))).To(Succeed())
 }
 
 func (c *entranceCase) applyNewFile(ctx context.Context) {
@@ -194,10 +207,9 @@ func (c *entranceCase) awaitHotfix(ctx context.Context) {
 
 // endHotfix gives the Deployment the values of the new file.
 func (c *entranceCase) endHotfix(ctx context.Context) {
-	ended := c.hotfix.left
-	ended.Replicas = c.released.Replicas
-	if ended.Image != firstWorkload.Image {
-		ended.Image = c.released.Image
+	ended := c.released
+	if c.hotfix.left.Replicas != firstWorkload.Replicas { // the operator itself deploys the waiting image
+		ended.Image = firstWorkload.Image
 	}
 	c.setWorkload(ctx, ended)
 }
@@ -205,24 +217,32 @@ func (c *entranceCase) endHotfix(ctx context.Context) {
 func (c *entranceCase) setWorkload(ctx context.Context, w workloadValues) {
 	if c.hotfix.manager != "" {
 		edit(ctx, c.hotfix.manager, &appsv1.Deployment{ObjectMeta: c.app.meta()},
-			fmt.Sprintf("{spec: {replicas: %d, template: {spec: {containers: [{name: app, image: '%s'}]}}}}", w.Replicas, w.Image))
+			fmt.Sprintf("{spec: {replicas: %d, template: {spec: {containers: [{name: app, image: '%s', args: [%s]}]}}}}", w.Replicas, w.Image, w.Argument))
 	}
 }
 
 func (c *entranceCase) workload(ctx context.Context) workloadValues {
 	live := &appsv1.Deployment{}
 	Expect(env.Client.Get(ctx, c.app.key(), live)).To(Succeed())
-	return workloadValues{Image: live.Spec.Template.Spec.Containers[0].Image, Replicas: *live.Spec.Replicas}
+	container := live.Spec.Template.Spec.Containers[0]
+	return workloadValues{Image: container.Image, Replicas: *live.Spec.Replicas, Argument: strings.Join(container.Args, " ")}
 }
 
 func (c *entranceCase) judge(ctx context.Context) {
 	live := c.workload(ctx)
-	isRelease := c.released != firstWorkload
-	c.change.isReleaseWaiting = isRelease && live.Image != c.released.Image
+	hasNewImage := c.released.Image != firstWorkload.Image
+	lacksNewImage := hasNewImage && live.Image != c.released.Image
+	c.change.isReleaseWaiting = lacksNewImage || live.Argument != c.released.Argument
 	c.change.now = c.app.exposure(ctx)
 	c.faults = append(c.faults, c.change.faults()...)
-	if c.hotfix.manager != "" && live != c.hotfix.left {
-		c.faults = append(c.faults, fmt.Sprintf("the hotfix is lost: got %+v", live))
+
+	want := c.hotfix.left
+	isFixForward := c.hotfix.undoes != "" && hasNewImage
+	if c.hotfix.manager == "" || isFixForward {
+		want = c.released
+	}
+	if live != want {
+		c.faults = append(c.faults, fmt.Sprintf("the Deployment has %+v, want %+v", live, want))
 	}
 }
 

@@ -203,10 +203,9 @@ var _ = Describe("The fields that kubectl rollout undo restores", withController
 	)
 })
 
-var _ = It("After the operator has undone kubectl rollout undo, status gives no all-clear until the next release", withControllers, func(ctx SpecContext) {
-	releaseWorkingRevision(ctx, "{image: 'a:1'}")
-	releaseWorkingRevision(ctx, "{image: 'a:1', args: [bad]}")
-	mustKubectl(ctx, "rollout", "undo", "deployment/web")
+var _ = It("After the operator has restored a removed field, status gives no all-clear until the next release", withControllers, func(ctx SpecContext) {
+	releaseWorkingRevision(ctx, "{image: 'a:1', env: [{name: DEBUG, value: '1'}]}")
+	mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG-")
 	Eventually(eventsOf).WithContext(ctx).WithArguments(v1alpha1.ReasonRestored).ShouldNot(BeEmpty())
 	awaitRollout(ctx)
 	Expect(statusText(ctx)).To(ContainSubstring("but a change was undone"))

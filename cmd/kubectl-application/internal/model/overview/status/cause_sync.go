@@ -59,6 +59,8 @@ func syncObstacle(s *snapshot.State, conflicting []conflicts.Conflict, plans chi
 		found = problem{v1alpha1.ReasonFieldConflict, health.Failing, "Other managers own fields with values that differ from the spec"}
 	case synced == nil:
 		found = problem{causeAwaitingOperator, health.Notice, "The operator has not reported on the current spec yet"}
+	case s.IsUndone():
+		found = problem{v1alpha1.ReasonReleaseUndone, health.Failing, s.ExplainUndo()}
 	default:
 		found = childBehind(s, synced.Reason, plans)
 	}
