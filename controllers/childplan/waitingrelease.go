@@ -1,0 +1,75 @@
+package childplan
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/childplan/endpoints"
+	"mycompany.io/application-operator/controllers/childplan/hotfix"
+)
+
+// IsReleaseWaiting reports whether a Deployment that is not updated lacks more of the spec's pods than a hotfix explains.
+func IsReleaseWaiting(app *v1alpha1.Application, deployment *Child) (bool, error) {
+	switch {
+	case deployment.ReadFailed, deployment.Foreign != nil:
+		return true, nil
+	case deployment.Live == nil:
+		return false, nil // there are no old pods
+	case deployment.Desired == nil:
+		return true, nil
+	}
+
+	difference, err := differenceOfPods(app, deployment)
+	if err != nil {
+		return false, err
+	}
+	if !metav1.IsControlledBy(deployment.Live, app) { // before an adoption, a conflict is no hotfix
+		return endpoints.ChangesPods(difference), nil
+	}
+
+	// A release can change the very field of a hotfix. Only for the image does the history show that.
+	isOnImage := func(c ownership.Conflict) bool { return c.Path.Equals(desired.ImagePath(app)) }
+	hasSpecImage := func(r v1alpha1.Revision) bool { return hotfix.MayBeSameImage(r.Image, app.Spec.Image) }
+	if slices.ContainsFunc(deployment.Conflicts, isOnImage) && !slices.ContainsFunc(app.Status.History, hasSpecImage) {
+		return true, nil
+	}
+	return endpoints.ChangesPods(withoutConflicts(difference, deployment.Conflicts)), nil
+}
+
+// differenceOfPods compares a Deployment with the spec, apart from defaults and from the values that admission has chosen.
+func differenceOfPods(app *v1alpha1.Application, deployment *Child) (ownership.Difference, error) {
+	difference, err := deployment.Desired.Compare(deployment.Live) // a remembered result has no Difference
+	if err != nil {
+		return difference, err
+	}
+	difference.Changed = deployment.Desired.WithoutDefaults(difference.Changed)
+	if deployment.Mutations != nil {
+		difference.Changed = difference.Changed.Difference(deployment.Mutations(difference))
+		return difference, nil
+	}
+
+	// A prediction lacks the operator's memory, so it recognizes only a mirrored or pinned image.
+	imagePath := desired.ImagePath(app)
+	liveImage, _, err := deployment.Desired.LiveValue(deployment.Live, imagePath)
+	if hotfix.MayBeSameImage(fmt.Sprint(liveImage), app.Spec.Image) {
+		difference.Changed = difference.Changed.Difference(fieldpath.NewSet(imagePath))
+	}
+	return difference, err
+}
+
+// withoutConflicts returns a difference without the fields that other managers hold.
+func withoutConflicts(difference ownership.Difference, conflicts []ownership.Conflict) ownership.Difference {
+	held := fieldpath.NewSet()
+	for _, c := range conflicts {
+		held.Insert(c.Path)
+		held.Insert(c.AgainstPath)
+	}
+	difference.Changed = difference.Changed.RecursiveDifference(held)
+	return difference
+}
