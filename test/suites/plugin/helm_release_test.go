@@ -1,10 +1,14 @@
 package plugin
 
 import (
+	"context"
+	"fmt"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 var _ = Describe("The manual's release with Helm", withControllers, func() {
@@ -35,4 +39,33 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 		h.run(ctx, values("shop:1.1"), upgrade)
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.1"))
 	})
+
+	DescribeTable("names one way to end a kept hotfix after --rollback-on-failure has failed", func(ctx SpecContext, end func(context.Context)) {
+		upgrade := strings.TrimSpace(blocksOf("deploy/docs/release.md", "## With Helm")[0].Commands[0].Script) + " --rollback-on-failure -n shop"
+		h := copyChart(ctx, sampleChart)
+		values := func(image string) string { return "applicationName: web, application: {image: '" + image + "'}" }
+		namesOnlyTake := And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("Absorb")))
+		h.run(ctx, values("shop:1.0"), upgrade)
+		kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=shop:1.0.1")
+		awaitConflicts(ctx)
+		Expect(syncedMessage(ctx)).To(namesOnlyTake)
+		h.run(ctx, values("shop:1.0.1"), upgrade)
+
+		By("changing the field of the kept hotfix")
+		Expect(h.try(ctx, values("shop:1.1"), upgrade).stderr).To(And(ContainSubstring("has been rolled back"), namesOnlyTake))
+		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+		Expect(syncedMessage(ctx)).To(namesOnlyTake)
+		Expect(nextCommand(ctx)).To(namesOnlyTake)
+		Expect(plugin(ctx, "resolve", "web")).To(Satisfy(func(r result) bool { return r.code == 1 && strings.Contains(r.stderr, "take web --shared") }))
+
+		end(ctx)
+		h.run(ctx, values("shop:1.1"), upgrade)
+		Eventually(ctx, podImages).Should(ConsistOf("shop:1.1"))
+	},
+		Entry("with the plugin", func(ctx context.Context) { pasteOnlyCommand(ctx, nextCommand(ctx)) }),
+		Entry("with kubectl alone", func(ctx context.Context) {
+			index := slices.IndexFunc(theDeployment(ctx).ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "kubectl-set" })
+			mustKubectl(ctx, "patch", "deployment/web", "--type=json", fmt.Sprintf(`--patch=[{"op": "remove", "path": "/metadata/managedFields/%d"}]`, index))
+		}),
+	)
 })
