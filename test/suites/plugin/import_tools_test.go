@@ -34,6 +34,14 @@ func appliesReplicas(manager string, replicas int) toolWrite {
 	}
 }
 
+// appliesCountUnforced fails if the Application has taken a share in the count.
+func appliesCountUnforced(manager string, count int) toolWrite {
+	return func(ctx context.Context) {
+		manifest := fmt.Sprintf("{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: %d}}", count)
+		Expect(env.ApplyYAML(ctx, manager, namespace, manifest)).To(Succeed())
+	}
+}
+
 // toolStory is an import between the writes of a tool.
 type toolStory struct {
 	// creator is the manager that creates the Deployment. The default is kubectl apply.
@@ -94,6 +102,11 @@ var _ = Describe("An import beside another tool", func() {
 			releaseFile(ctx, adopted.stdout, n+3, *theDeployment(ctx).Spec.Replicas)
 		}
 	},
+		Entry("beside an unknown scaler that applies only the count", toolStory{
+			before: []toolWrite{appliesCount("scaler", 5)},
+			file:   leavesCountTo("scaler"),
+			after:  []toolWrite{appliesCountUnforced("scaler", 6)},
+		}),
 		Entry("while py-kube-downscaler holds the Deployment at zero", toolStory{
 			before: []toolWrite{pyDownscalerSleeps},
 			file:   And(leavesCountTo("new-pykube"), Not(ContainSubstring("original-replicas:"))),

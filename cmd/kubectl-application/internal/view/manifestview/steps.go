@@ -15,7 +15,7 @@ import (
 // The command has --yes, because its question would read the next pasted line as the answer.
 func HandOverCountStep(out io.Writer, target shell.Target, name, manager string) {
 	transfer := target.Kubectl("application", "transfer", "deployment/"+name,
-		"--from="+manager, "--to="+toolapply.Handover, "--field="+toolapply.ReplicasPath.String(), "--yes")
+		"--from="+manager, "--to="+deploytools.Handover, "--field="+toolapply.ReplicasPath.String(), "--yes")
 	fmt.Fprintf(out, "Warning: a server-side apply of this file would scale the Deployment to one pod, "+
 		"because only the field manager %q owns its replica count. "+
 		"To prevent that, run this command. "+

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/reassign"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
 )
 
@@ -95,7 +96,7 @@ func stepsToKeepCount(next *reassign.NextApply) string {
 // offerHandOver prints the command that gives the replica count of an owner to the placeholder manager.
 func (p Printer) offerHandOver(purpose, reference string, t *reassign.Transfer, owner string) {
 	p.Factory.Screen().Offer(purpose, p.Factory.Target(t.Live.GetNamespace()).Kubectl("application", "transfer", reference,
-		"--from="+owner, "--to="+toolapply.Handover, "--field="+toolapply.ReplicasPath.String()))
+		"--from="+owner, "--to="+deploytools.Handover, "--field="+toolapply.ReplicasPath.String()))
 }
 
 func (p Printer) list(title string, fields ...string) {

@@ -299,7 +299,7 @@ func (a adviser) leave(f *toolapply.Finding, description string) option {
 }
 
 func (a adviser) handOver(f *toolapply.Finding, o option) option {
-	o.from, o.to = namesOf(f), toolapply.Handover
+	o.from, o.to = namesOf(f), deploytools.Handover
 	return o
 }
 
@@ -376,7 +376,7 @@ func (a adviser) combine(fields []advised) (all []Advice) {
 
 // keepsWriting reports whether a manager may be a controller that writes a field again.
 func keepsWriting(m managedfields.Manager) bool {
-	return fieldmanager.MayKeepWriting(m) && m.Name != toolapply.Handover && !strings.HasPrefix(m.Name, "kubectl")
+	return fieldmanager.MayKeepWriting(m) && m.Name != deploytools.Handover && !strings.HasPrefix(m.Name, "kubectl")
 }
 
 // mayHoldNeededFields reports whether a manager can own fields that no manifest has had, so that one command must not delete them all.

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/fieldtree"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/toolapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -127,7 +127,7 @@ func (t *Transfer) MatchesManifest(manifest *unstructured.Unstructured) bool {
 }
 
 // IsHandover reports whether the recipient is the placeholder manager, which never applies.
-func (t *Transfer) IsHandover() bool { return t.To.Name == toolapply.Handover }
+func (t *Transfer) IsHandover() bool { return t.To.Name == deploytools.Handover }
 
 func (t *Transfer) paths(selected func(fieldpath.Path) bool) (fields []string) {
 	t.fields.Leaves().Iterate(func(path fieldpath.Path) {

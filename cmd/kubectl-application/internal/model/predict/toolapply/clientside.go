@@ -70,7 +70,7 @@ func (p *prediction) previousManifest() (map[string]any, error) {
 		return nil, err
 	}
 	// Fields are handed over because the previous manifest had them.
-	own := slices.Concat(p.Method.Deployed(p.Live), p.owners.Filter(func(e managedfields.Entry) bool { return e.Name == Handover })).AllFields()
+	own := slices.Concat(p.Method.Deployed(p.Live), p.owners.Filter(func(e managedfields.Entry) bool { return e.Name == deploytools.Handover })).AllFields()
 	others := managedfields.Select(whole.Fields(), func(path fieldpath.Path) bool {
 		return !managedfields.Holds(own, path) || IsDefault(p.Live, path)
 	})

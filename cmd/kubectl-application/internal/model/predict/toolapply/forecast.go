@@ -25,10 +25,6 @@ const (
 	NotInManifest Effect = "NotInManifest"
 )
 
-// Handover is the field manager that holds a value which the deployment tool would otherwise delete. It never writes.
-// Its name does not begin with "kubectl", because Flux migrates such managers.
-const Handover = "handover"
-
 // ReplicasPath is the path of a workload's replica count.
 var ReplicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 
