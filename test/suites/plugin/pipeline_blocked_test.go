@@ -1,0 +1,100 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
+)
+
+var _ = Describe("A release that a hotfix blocks", withControllers, func() {
+	const running = "{image: 'a:1', replicas: 1, port: 8080, expose: ClusterIP}"
+	release := strings.Replace(running, "a:1", "a:2", 1)
+	annotate := func(key string) func(context.Context) {
+		return func(ctx context.Context) { mustKubectl(ctx, "annotate", "appl/web", key+"=shop") }
+	}
+
+	DescribeTable("is not withdrawn", func(ctx SpecContext, first, next string, prepare func(context.Context)) {
+		releaseRevision(ctx, first)
+		if strings.Contains(first, unpullableImage) {
+			Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
+		} else {
+			awaitHistory(ctx)
+		}
+		scale(ctx, "kubectl", 2)
+		if prepare != nil {
+			prepare(ctx)
+		}
+		givenHandled(ctx, next)
+		awaitConflicts(ctx)
+
+		stored := theApplication(ctx).Spec
+		r := plugin(ctx, "wait", "web", "--rollback-on-failure")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stdout + r.stderr).NotTo(ContainSubstring("withdrawn"))
+		Expect(theApplication(ctx).Spec).To(Equal(stored))
+	},
+		Entry("if a load balancer waits with it", running, strings.Replace(release, "ClusterIP", "LoadBalancer", 1), nil),
+		Entry("in a Helm release", running, release, annotate(fieldmanager.HelmReleaseAnnotation)),
+		Entry("under Argo CD", running, release, annotate(fieldmanager.ArgoCDTrackingAnnotation)),
+		Entry("if the running pods fail", strings.Replace(running, "a:1", unpullableImage, 1), release, nil),
+		Entry("if a pod field conflicts too", running, release, func(ctx context.Context) {
+			mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
+			awaitHistory(ctx)
+		}),
+		Entry("if it changes only the count", running, strings.Replace(running, "replicas: 1", "replicas: 3", 1), nil),
+	)
+
+	It("is stopped by the manual's gate, which lets the corrected file through", func(ctx SpecContext) {
+		gate := strings.TrimSpace(manualScript("### Stop a blocked release before the apply")) + " --stable-for=0"
+		Expect(runWithFile(ctx, gate, running).code).To(BeZero())
+		Expect(runWithFile(ctx, "kubectl application diff -f app.yaml", running).code).To(BeZero())
+		scale(ctx, "kubectl", 2)
+		awaitConflicts(ctx)
+
+		stopped := runWithFile(ctx, gate, release)
+		Expect(stopped.code).NotTo(BeZero())
+		Expect(stopped.stderr).To(ContainSubstring("a conflict would block the file of Application " + namespace + "/web"))
+		Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))
+		Expect(runWithFile(ctx, "kubectl application diff -f app.yaml", release).code).To(Equal(2))
+		Expect(plugin(ctx, "diff", "web").code).To(Equal(1), "without a file, a conflict is only a difference")
+
+		Expect(runWithFile(ctx, gate, strings.Replace(release, "replicas: 1", "replicas: 2", 1)).code).To(BeZero())
+		Expect(theContainer(ctx).Image).To(Equal("a:2"))
+	})
+})
+
+var _ = It("After an adoption and client-side releases, diff shows the removal that the next such release makes", func(ctx SpecContext) {
+	applyAs(ctx, []string{clientSide}, fmt.Sprintf(countedDeployment, 1))
+	imported := succeeds(ctx, "import", "web", "--adopt", "--yes")
+	applyAs(ctx, []string{clientSide}, strings.Replace(imported, "\nspec:\n", "\nspec:\n  args: [--debug]\n", 1))
+	Eventually(ctx, theContainer).Should(HaveField("Args", ConsistOf("--debug")))
+
+	predicted := pluginWithInput(ctx, imported, "diff", "--filename=-")
+	Expect(predicted.code).To(Equal(1))
+	Expect(predicted.stdout).To(MatchRegexp(`(?m)^- +- --debug$`))
+})
+
+var _ = DescribeTable("A rollback to the revision of a hotfix advises take --shared only if the claim would stay", withControllers,
+	func(ctx SpecContext, policy string, advice OmegaMatcher) {
+		file := func(image string) string { return fmt.Sprintf("{image: '%s', %s}", image, policy) }
+		releaseWorkingRevision(ctx, file("a:1"))
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
+		awaitConflicts(ctx)
+		awaitHistory(ctx)
+
+		output := succeeds(ctx, "rollback", "web", "--to-revision=2", "--yes")
+		Expect(output).To(advice)
+		for _, command := range commandsIn(output) {
+			Expect(paste(ctx, command).code).To(BeZero(), command)
+		}
+		givenSynced(ctx, file("a:hotfix"))
+		givenSynced(ctx, file("a:3"))
+	},
+	Entry("not without a policy", "", Not(ContainSubstring("--shared"))),
+	Entry("under Share", "hotfixPolicy: Share", ContainSubstring("--shared")),
+)
