@@ -16,11 +16,17 @@ import (
 // It returns the text on the screen, with the command and its exit code.
 func inTerminal(ctx context.Context, arguments string, answers ...string) string {
 	GinkgoHelper()
+	return inTerminalWith(ctx, "CI=", arguments, answers...)
+}
+
+// inTerminalWith is like inTerminal, with an environment variable.
+func inTerminalWith(ctx context.Context, variable, arguments string, answers ...string) string {
+	GinkgoHelper()
 	user, program := openTerminal()
 	kubectlCommand, err := env.KubectlCommand(ctx)
 	Expect(err).NotTo(HaveOccurred())
 	command := exec.CommandContext(ctx, pluginPath, append(strings.Fields(arguments), "--namespace="+namespace)...)
-	command.Env = append(kubectlCommand.Environ(), "TERM=dumb", "COLUMNS=") // no colours
+	command.Env = append(kubectlCommand.Environ(), "TERM=dumb", "COLUMNS=", variable) // no colours
 	command.Stdin, command.Stdout, command.Stderr = program, program, program
 	Expect(command.Start()).To(Succeed())
 	Expect(program.Close()).To(Succeed())

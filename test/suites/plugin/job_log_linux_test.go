@@ -51,7 +51,11 @@ var _ = Describe("The log of a job", withControllers, func() {
 		const preview = "rollback web --yes --dry-run=client"
 		Expect(inTerminal(ctx, preview)).To(ContainSubstring("s3cr3t-first-arg"))
 		Expect(succeeds(ctx, strings.Fields(preview+" --redact=false")...)).To(ContainSubstring("s3cr3t-first-arg"))
-		Expect(pluginWithInput(ctx, "n\n", "rollback", "web").stdout).To(ContainSubstring("s3cr3t-first-arg"))
+		Expect(inTerminalWith(ctx, "CI=false", preview)).To(ContainSubstring("s3cr3t-first-arg"))
+
+		By("hiding them in a job that has a terminal, or lacks --yes")
+		Expect(inTerminalWith(ctx, "CI=true", preview)).To(And(ContainSubstring("***"), Not(ContainSubstring("s3cr3t"))))
+		expectHidden(ctx, 1, "rollback web")
 
 		expectHidden(ctx, 0, "rollback web --yes")
 		awaitRollout(ctx)
@@ -70,6 +74,8 @@ var _ = Describe("The log of a job", withControllers, func() {
 		expectHidden(ctx, 0, "transfer deployment/web --from=kubectl-patch --to=helm --yes --dry-run=server")
 		expectHidden(ctx, 0, `give web --to=helm --field=.spec.template.spec.containers[name="side"].args --yes --dry-run=server`)
 		expectHidden(ctx, 0, `take web --object=deployment --remove --field=.spec.template.spec.containers[name="app"].startupProbe --yes --dry-run=server`)
+		expectHidden(ctx, 1, "take web --all")
+		expectHidden(ctx, 1, "keep web --all")
 		expectHidden(ctx, 0, "take web --all --yes")
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 

@@ -60,6 +60,11 @@ const (
 	Yellow = 33
 )
 
+// IsLogged reports whether the output probably ends in a log. Some CI systems give a job a terminal, but they set the variable CI.
+func (t Terminal) IsLogged() bool {
+	return !t.IsTerminal || !slices.Contains([]string{"", "0", "false"}, strings.ToLower(os.Getenv("CI")))
+}
+
 // Paint colours a text, if the terminal shows colours.
 func (t Terminal) Paint(colour int, text string) string {
 	if !t.Colour || colour == 0 || text == "" {
