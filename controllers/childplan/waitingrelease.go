@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -12,6 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
 	"mycompany.io/application-operator/controllers/childplan/hotfix"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // IsReleaseWaiting reports whether a Deployment that is not updated lacks more of the spec's pods than a hotfix explains.
@@ -33,9 +35,18 @@ func IsReleaseWaiting(app *v1alpha1.Application, deployment *Child) (bool, error
 		return endpoints.ChangesPods(difference), nil
 	}
 
+	// The conflicts after kubectl rollout undo hold a whole release back.
+	live, err := decode.As[appsv1.Deployment](deployment.Live)
+	if err != nil {
+		return false, err
+	}
+	if endpoints.ChangesPods(difference) && ReportedReleases(app).HasGoneBack(live) {
+		return true, nil
+	}
+
 	// A release can change the very field of a hotfix. Only for the image does the history show that.
 	isOnImage := func(c ownership.Conflict) bool { return c.Path.Equals(desired.ImagePath(app)) }
-	hasSpecImage := func(r v1alpha1.Revision) bool { return hotfix.MayBeSameImage(r.Image, app.Spec.Image) }
+	hasSpecImage := func(r v1alpha1.Revision) bool { return hotfix.ShowsImage(r.Image, app.Spec.Image) }
 	if slices.ContainsFunc(deployment.Conflicts, isOnImage) && !slices.ContainsFunc(app.Status.History, hasSpecImage) {
 		return true, nil
 	}

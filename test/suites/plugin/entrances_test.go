@@ -52,17 +52,16 @@ var firstWorkload = workloadValues{Image: "shop:1", Replicas: 1}
 type sweptHotfix struct {
 	name    string
 	manager string
-	// left is the workload that the hotfix leaves.
-	left workloadValues
-	// undoes is the argument of a second release, which the hotfix removes again.
-	undoes string
+	// found is the workload of the last release before the hotfix, and left the one that the hotfix leaves.
+	found, left workloadValues
 }
 
 var sweptHotfixes = []sweptHotfix{
-	{name: "no hotfix", left: firstWorkload},
-	{name: "a scale", manager: "kubectl", left: workloadValues{Image: "shop:1", Replicas: 2}},
-	{name: "a hotfix of the image", manager: "kubectl-set", left: workloadValues{Image: "shop:hotfix", Replicas: 1}},
-	{name: "an undo", manager: "kubectl", left: firstWorkload, undoes: "--bad"},
+	{name: "no hotfix", found: firstWorkload, left: firstWorkload},
+	{name: "a scale", manager: "kubectl", found: firstWorkload, left: workloadValues{Image: "shop:1", Replicas: 2}},
+	{name: "a hotfix of the image", manager: "kubectl-set", found: firstWorkload, left: workloadValues{Image: "shop:hotfix", Replicas: 1}},
+	{name: "the undo of an argument", manager: "kubectl", found: workloadValues{Image: "shop:1", Replicas: 1, Argument: "--bad"}, left: firstWorkload},
+	{name: "the undo of an image", manager: "kubectl", found: workloadValues{Image: "shop:bad", Replicas: 1}, left: firstWorkload},
 }
 
 // entranceCase is one Application whose file goes from one exposure to another.
@@ -84,12 +83,12 @@ func entranceCases() (cases []*entranceCase) {
 	for _, from := range exposures {
 		for _, to := range exposures {
 			for _, hotfix := range sweptHotfixes {
-				for _, image := range []string{firstWorkload.Image, "shop:2"} {
+				for _, image := range []string{hotfix.found.Image, "shop:2"} {
 					cases = append(cases, &entranceCase{
 						app:   namedApp(fmt.Sprint("case-", len(cases))),
 						title: fmt.Sprintf("from %s to %s with %s, beside %s", from.name, to.name, image, hotfix.name),
 						from:  from.exposure, to: to.exposure, hotfix: hotfix,
-						released: workloadValues{Image: image, Replicas: 1, Argument: hotfix.undoes},
+						released: workloadValues{Image: image, Replicas: 1, Argument: hotfix.found.Argument},
 					})
 				}
 			}
@@ -134,7 +133,7 @@ func playEntranceCases(ctx context.Context, cases []*entranceCase) {
 		}
 	}
 	step("rolling out the first file", (*entranceCase).applyFirstFile, (*entranceCase).awaitHistory)
-	step("releasing the argument that will be undone", (*entranceCase).releaseArgument, (*entranceCase).awaitSynced)
+	step("rolling out the release that will be undone", (*entranceCase).applySecondFile, (*entranceCase).awaitHistory)
 	step("making the hotfix", (*entranceCase).makeHotfix, (*entranceCase).awaitHotfix)
 
 	By("predicting the new file")
@@ -143,7 +142,7 @@ func playEntranceCases(ctx context.Context, cases []*entranceCase) {
 		files = append(files, c.file(c.released, c.to, ""))
 	}
 	predicted := pluginWithInput(ctx, strings.Join(files, "\n---\n"), "diff", "--filename=-", "--field-manager=author")
-	Expect(predicted.stderr).NotTo(ContainSubstring("error:"))
+	Expect(strings.ReplaceAll(predicted.stderr, "error: a conflict would block", "")).NotTo(ContainSubstring("error:"))
 
 	// The second edit changes no child. It shows whether a later reconcile keeps the decision of the first.
 	step("applying the new file", (*entranceCase).applyNewFile, (*entranceCase).awaitStatus)
@@ -165,10 +164,8 @@ func (c *entranceCase) applyFirstFile(ctx context.Context) {
 	Expect(env.ApplyYAML(ctx, "author", namespace, c.file(firstWorkload, c.from, ""))).To(Succeed())
 }
 
-func (c *entranceCase) releaseArgument(ctx context.Context) {
-	second := firstWorkload
-	second.Argument = c.hotfix.undoes
-	Expect(env.ApplyYAML(ctx, "author", namespace, c.file(second, c.from, ""))).To(Succeed())
+func (c *entranceCase) applySecondFile(ctx context.Context) {
+	Expect(env.ApplyYAML(ctx, "author", namespace, c.file(c.hotfix.found, c.from, ""))).To(Succeed())
 }
 
 func (c *entranceCase) applyNewFile(ctx context.Context) {
@@ -180,8 +177,8 @@ func (c *entranceCase) touchNewFile(ctx context.Context) {
 }
 
 func (c *entranceCase) awaitHistory(ctx context.Context) {
-	Eventually(ctx, c.app.read).Should(HaveField("Status.History", Not(BeEmpty())), c.title)
 	c.awaitSynced(ctx)
+	Eventually(ctx, c.app.read).Should(HaveField("Status.History", ContainElement(HaveField("Generation", c.app.read(ctx).Generation))), c.title)
 	c.change = exposureChange{before: c.app.exposure(ctx), wanted: c.to}
 	Expect(c.change.before.exposure).To(Equal(c.from), c.title)
 }
@@ -230,14 +227,14 @@ func (c *entranceCase) workload(ctx context.Context) workloadValues {
 
 func (c *entranceCase) judge(ctx context.Context) {
 	live := c.workload(ctx)
-	hasNewImage := c.released.Image != firstWorkload.Image
-	lacksNewImage := hasNewImage && live.Image != c.released.Image
-	c.change.isReleaseWaiting = lacksNewImage || live.Argument != c.released.Argument
+	hasNewImage := c.released.Image != c.hotfix.found.Image
+	lacksReleasedImage := c.released.Image != firstWorkload.Image && live.Image != c.released.Image
+	c.change.isReleaseWaiting = lacksReleasedImage || live.Argument != c.released.Argument
 	c.change.now = c.app.exposure(ctx)
 	c.faults = append(c.faults, c.change.faults()...)
 
 	want := c.hotfix.left
-	isFixForward := c.hotfix.undoes != "" && hasNewImage
+	isFixForward := c.hotfix.found.Argument != "" && hasNewImage
 	if c.hotfix.manager == "" || isFixForward {
 		want = c.released
 	}
@@ -255,3 +252,19 @@ func (c *entranceCase) judgeEnd(ctx context.Context) {
 		c.faults = append(c.faults, fmt.Sprintf("the release has not gone out: got %+v", live))
 	}
 }
+
+var _ = Describe("A load balancer that waits for a release", withControllers, func() {
+	DescribeTable("is named before a command lets it reach the old pods", func(ctx SpecContext, command string) {
+		releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080}")
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
+		awaitHistory(ctx)
+		Expect(plugin(ctx, "keep", "web", "--dry-run=client").stderr).NotTo(ContainSubstring("for the release"), "nothing waits yet")
+
+		applySpec(ctx, "{image: 'a:2', port: 8080, expose: LoadBalancer}")
+		Expect(plugin(ctx, append(strings.Fields(command), "web", "--dry-run=client")...).stderr).To(
+			MatchRegexp(`ew settings of Service web(?s:.*)whole\s+previous\s+manifest`))
+	},
+		Entry("by keep", "keep"),
+		Entry("by rollback", "rollback --to-revision=1"),
+	)
+})

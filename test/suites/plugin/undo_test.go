@@ -90,6 +90,33 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 	})
 
+	It("stays through a pause, and after the spec adds a Service for a port of the undone release", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'a:1'}")
+		releaseRevision(ctx, "{image: 'a:1', port: 8080, "+badArguments+"}")
+		undoRollout(ctx)
+		expectPods(ctx, isUndone, "a:1")
+		applySpec(ctx, withFields(badArguments, "paused: true"))
+		expectPods(ctx, v1alpha1.ReasonPaused, "a:1")
+		applySpec(ctx, withFields(badArguments))
+		expectPods(ctx, isUndone, "a:1")
+	})
+
+	It("stays if the release has also reordered a list, and the message says how to scale then", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, withFields("replicas: 1", "env: [{name: A, value: a}, {name: B, value: b}]"))
+		const reordered = badArguments + ", env: [{name: B, value: b}, {name: A, value: a}]"
+		releaseRevision(ctx, withFields("replicas: 1", reordered))
+		undoRollout(ctx)
+		expectPods(ctx, isUndone, "a:1 A B")
+		applySpec(ctx, withFields("replicas: 2", reordered))
+		expectPods(ctx, isUndone, "a:1 A B")
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("scale the Deployment instead"))
+
+		scale(ctx, "kubectl", 2)
+		Eventually(ctx, syncedMessage).ShouldNot(ContainSubstring("scale the Deployment instead"))
+		expectPods(ctx, isUndone, "a:1 A B")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+	})
+
 	It("stays under Yield", func(ctx SpecContext) { givenUndo(ctx, badArguments, "conflictPolicy: Yield") })
 
 	It("stays under a policy that mirrors images", func(ctx SpecContext) {
@@ -160,6 +187,8 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		undoRollout(ctx)
 		expectPods(ctx, isUndone, "a:1")
 
+		Expect(theApplication(ctx).Status.Message).To(HaveSuffix("helm rollback"))
+		Expect(nextCommand(ctx)).To(BeEmpty())
 		h.run(ctx, "", "helm rollback shop 1 -n shop")
 		expectPods(ctx, isSynced, "a:1")
 		h.run(ctx, badArguments, "helm upgrade"+helmArguments)
@@ -276,7 +305,8 @@ var _ = Describe("While a release is undone,", withControllers, func() {
 		By("asking for the undone revision, and following the refusal")
 		refused := plugin(ctx, "rollback", "web", "--to-revision=2", "--yes")
 		Expect(refused.code).To(Equal(1))
-		pasteOnlyCommand(ctx, refused.stderr)
+		Expect(refused.stderr).To(ContainSubstring("podAnnotations"))
+		applySpec(ctx, withFields(badArguments, "podAnnotations: {attempt: '2'}"))
 		expectPods(ctx, isSynced, "a:1 --bad")
 
 		By("undoing again, and following status")
