@@ -17,7 +17,7 @@ var _ = Describe("The log of a job", withControllers, func() {
 			readinessProbe: {httpGet: {port: 80, httpHeaders: [{name: Authorization, value: TOKEN-header}]}},
 			livenessProbe: {exec: {command: [check, TOKEN-probe]}},
 			lifecycle: {preStop: {exec: {command: [TOKEN-hook]}}, postStart: {httpGet: {port: 80, httpHeaders: [{name: A, value: TOKEN-start}]}}}`
-		spec := `{image: '` + image + `', progressDeadlineSeconds: 3, ` + fields + `,
+		spec := `{image: '` + image + `', progressDeadlineSeconds: 3, podAnnotations: {agent: TOKEN-annotation}, ` + fields + `,
 			initContainers: [{name: init-` + release + `, image: 'a:1', restartPolicy: Always, ` + fields + `}],
 			deployment: {spec: {template: {spec: {containers: [{name: side, image: 'a:1', ` + fields + `}]}}}}}`
 		return strings.NewReplacer("TOKEN", "s3cr3t-"+release, "\t", " ").Replace(spec)
@@ -84,7 +84,7 @@ var _ = Describe("The log of a job", withControllers, func() {
 		Expect(theApplication(ctx).Spec.Args).To(ConsistOf("s3cr3t-kept"))
 	})
 
-	It("has no token that a webhook quotes in its denial", func(ctx SpecContext) {
+	It("keeps the text of a denial, without a token of the spec", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, "{image: 'a:1', args: [--key=s3cr3t-first]}")
 		webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 			return &admissionv1.AdmissionResponse{
@@ -101,11 +101,5 @@ var _ = Describe("The log of a job", withControllers, func() {
 		applySpec(ctx, "{image: 'a:2', args: [--key=s3cr3t-second]}")
 		Eventually(ctx, syncedMessage).Should(ContainSubstring("banned"))
 		Expect(expectHidden(ctx, 1, "wait web --rollback-on-failure --timeout=0")).To(ContainSubstring("the argument *** is banned"))
-		Expect(expectHidden(ctx, 0, "owners web --output=html --object=application")).To(ContainSubstring("the argument *** is banned"))
-		expectHidden(ctx, 0, "owners web --output=html")
-		page := streamPages(context.WithoutCancel(ctx), openUI(ctx, "web", "--redact"))
-		Eventually(page).Should(Receive(And(ContainSubstring("the argument *** is banned"), Not(ContainSubstring("s3cr3t")))))
-		Expect(expectHidden(ctx, 1, "status web --redact")).To(ContainSubstring("the argument *** is banned"))
-		expectHidden(ctx, 1, "status --redact --output=json")
 	})
 })

@@ -82,7 +82,7 @@ func (o *ReportOptions) Bind(cmd *cobra.Command, show func(ctx context.Context, 
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Print the output again after each change.")
 	o.AddScope(cmd)
 	if len(o.Formats) > 0 {
-		AddRedact(cmd, &o.Redact)
+		o.Factory.AddRedact(cmd, &o.Redact)
 		o.addOutput(cmd)
 	}
 	return cmd

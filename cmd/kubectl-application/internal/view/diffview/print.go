@@ -25,7 +25,7 @@ type Printer struct {
 	Target func(namespace string) shell.Target
 	// FromFile is set if the Applications come from files.
 	FromFile bool
-	// Redact hides the values of environment variables.
+	// Redact hides the values that may be secret.
 	Redact bool
 }
 

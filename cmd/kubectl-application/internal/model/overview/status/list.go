@@ -14,7 +14,7 @@ import (
 type List struct {
 	// Target selects the cluster and the namespace in suggested commands.
 	Target func(namespace string) shell.Target
-	// Redact hides the values of environment variables, also where a message quotes them.
+	// Redact hides the values that may be secret, also where a message quotes them, and the text of a denial.
 	Redact bool
 
 	reports []*Report

@@ -1,0 +1,26 @@
+package redact_test
+
+import (
+	"testing"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
+)
+
+func TestDenialKeepsOnlyTheNameOfThePolicy(t *testing.T) {
+	for _, c := range []struct{ name, message, want string }{
+		{"a webhook", `admission webhook "a.b" denied the request: no pw`, `admission webhook "a.b" denied the request: ***`},
+		{"a policy", "ValidatingAdmissionPolicy 'p' with binding 'b' denied request: pw", "ValidatingAdmissionPolicy 'p' with binding 'b' denied request: ***"},
+		{"a policy that only warns", "failed for ValidatingAdmissionPolicy 'p' with binding 'b': pw", "failed for ValidatingAdmissionPolicy 'p' with binding 'b': ***"},
+		{"the operator's message", "forbidden by ValidatingAdmissionPolicy 'p': pw. More", "forbidden by ValidatingAdmissionPolicy 'p': ***"},
+		{"a text of several lines", "admission webhook \"k\" denied the request: \n\nrule: pw\n", "admission webhook \"k\" denied the request: ***\n"},
+		{"a wrapped message", "by admission\n  webhook \"a\":\n  pw\n", "by admission\n  webhook \"a\": ***\n"},
+		{"a quoted message", `"by admission webhook \"a\": pw"`, `"by admission webhook \"a\": ***`},
+		{"a text that names another webhook", `by admission webhook "a": pw admission webhook "b": pw`, `by admission webhook "a": ***`},
+		{"a webhook that is down", `failed calling webhook "a": no endpoints`, `failed calling webhook "a": no endpoints`},
+		{"a missing permission", `"web" is forbidden: User "a" cannot patch`, `"web" is forbidden: User "a" cannot patch`},
+	} {
+		if got := redact.Denial(c.message); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
