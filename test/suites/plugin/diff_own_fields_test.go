@@ -82,6 +82,10 @@ var _ = Describe("A pipeline that applies a file only if diff exits with 1", fun
 			labels: "app.kubernetes.io/managed-by: Helm, helm.toolkit.fluxcd.io/name: a, helm.toolkit.fluxcd.io/namespace: b, ",
 		}),
 		Entry("client-side Argo CD with its label", gatedTool{flags: []string{"--field-manager=argocd-controller"}, labels: "app.kubernetes.io/instance: shop, "}),
+		Entry("Flux with commonMetadata", gatedTool{
+			flags: serverSide("kustomize-controller"), labels: "kustomize.toolkit.fluxcd.io/name: a, team: shop, ", annotations: "example.com/owner: shop, ",
+		}),
+		Entry("Argo CD with a tracking label of its own", gatedTool{flags: serverSide("argocd-controller"), labels: "example.com/argo: shop, "}),
 		Entry("server-side Argo CD with its label and annotations", gatedTool{
 			flags: serverSide("argocd-controller"), labels: "app.kubernetes.io/instance: shop, ", annotations: argoTracking,
 		}),
