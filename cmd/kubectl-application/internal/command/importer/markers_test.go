@@ -82,10 +82,6 @@ func TestImagePolicyMarkersStayOnTheirValues(t *testing.T) {
 			input: withPod("web", "containers:", "- {name: web, image: 'shop:1'}"+mark("f:shop")),
 			want:  map[string]string{},
 		},
-		"another comment": {
-			input: withPod("web", "containers:", "- name: web", `  image: shop:1 # {"owner": "me"}`),
-			want:  map[string]string{},
-		},
 		"containers with the same image, of which one is pinned": {
 			input: withPod("web",
 				"initContainers:", "- name: migrate", "  image: shop:1"+mark("f:migrate"),
@@ -121,6 +117,44 @@ func TestImagePolicyMarkersStayOnTheirValues(t *testing.T) {
 			stdout, _ := mustRun(t, tc.input, "-f-")
 			if diff := cmp.Diff(tc.want, markedValues(t, stdout)); diff != "" {
 				t.Errorf("markers (-want +got):\n%s\n%s", diff, stdout)
+			}
+		})
+	}
+}
+
+func TestCommentsOfOtherToolsStayWithTheirValues(t *testing.T) {
+	const renovate = "# renovate: datasource=github-releases depName=example/theme"
+	for name, tc := range map[string]struct {
+		container []string
+		want      string
+	}{
+		"after the image": {[]string{"- name: web", "  image: shop:1 # x-release-please-version"}, "\n  image: shop:1 # x-release-please-version\n"},
+		"above the image": {[]string{"- name: web", "  # why", "  " + renovate, "  image: shop:1"}, "\n  # why\n  " + renovate + "\n  image: shop:1\n"},
+		"above a dash":    {[]string{renovate, "- image: shop:1", "  name: web"}, "\n  " + renovate + "\n  image: shop:1\n"},
+		"above a value": {
+			[]string{"- name: web", "  image: shop:1", "  env:", "  - name: THEME", "    " + renovate, "    value: 2.1.0"},
+			"- name: THEME\n    " + renovate + "\n    value: 2.1.0\n",
+		},
+		"above a variable": {
+			[]string{"- name: web", "  image: shop:1", "  env:", "  " + renovate, "  - name: THEME", "    value: 2.1.0"},
+			renovate + "\n  - name: THEME\n    value: 2.1.0\n",
+		},
+		"above an argument, after a block scalar": {
+			[]string{"- name: web", "  image: shop:1", "  args:", "  - |", "    # text", "    more", "  " + renovate, "  - --theme=2.1.0"},
+			"    more\n  " + renovate + "\n  - --theme=2.1.0\n",
+		},
+		"a block of release-please": {
+			[]string{"- name: web", "  # x-release-please-start-version", "  image: shop:1.0.0", "  # x-release-please-end", "  workingDir: /2.0.0"},
+			"\n  image: shop:1.0.0 # x-release-please-version\n",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			input := withPod("web", append([]string{"containers:"}, tc.container...)...)
+			for _, file := range []string{input, strings.ReplaceAll(input, "\n", "\r\n")} {
+				stdout, _ := mustRun(t, file, "-f-")
+				if !strings.Contains(stdout, tc.want) || strings.Contains(stdout, "please-start") || strings.Contains(stdout, "/2.0.0 #") {
+					t.Errorf("want %q in:\n%s", tc.want, stdout)
+				}
 			}
 		})
 	}

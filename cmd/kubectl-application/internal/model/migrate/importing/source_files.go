@@ -17,7 +17,7 @@ type Objects struct {
 	deployments, services, autoscalers []*unstructured.Unstructured
 	workloads                          []workload
 	optional                           []optionalObject
-	// markers has Flux's markers for each object of the files.
+	// markers has the comments of each object of the files.
 	markers map[*unstructured.Unstructured]deploytools.Markers
 	// showArgoCD is set if any object shows a trace of Argo CD.
 	showArgoCD bool
