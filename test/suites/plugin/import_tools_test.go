@@ -34,11 +34,11 @@ func appliesReplicas(manager string, replicas int) toolWrite {
 	}
 }
 
-// appliesCountUnforced fails if the Application has taken a share in the count.
-func appliesCountUnforced(manager string, count int) toolWrite {
+// scalerApplies sends an apply as a controller does. Without force, it fails if the Application has taken a share in the count.
+func scalerApplies(count int, options ...client.ApplyOption) toolWrite {
 	return func(ctx context.Context) {
 		manifest := fmt.Sprintf("{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: %d}}", count)
-		Expect(env.ApplyYAML(ctx, manager, namespace, manifest)).To(Succeed())
+		Expect(env.ApplyYAML(ctx, "scaler", namespace, manifest, options...)).To(Succeed())
 	}
 }
 
@@ -103,9 +103,9 @@ var _ = Describe("An import beside another tool", func() {
 		}
 	},
 		Entry("beside an unknown scaler that applies only the count", toolStory{
-			before: []toolWrite{appliesCount("scaler", 5)},
+			before: []toolWrite{scalerApplies(5, client.ForceOwnership)},
 			file:   leavesCountTo("scaler"),
-			after:  []toolWrite{appliesCountUnforced("scaler", 6)},
+			after:  []toolWrite{scalerApplies(6)},
 		}),
 		Entry("while py-kube-downscaler holds the Deployment at zero", toolStory{
 			before: []toolWrite{pyDownscalerSleeps},
@@ -253,6 +253,18 @@ var _ = Describe("An import beside another tool", func() {
 		Expect(preview.code).To(BeZero(), preview.stderr)
 		Expect(preview.stderr).To(ContainSubstring("Next, move the module as in deploy/docs/adopt-terraform.md"))
 		Expect(commentBreak.ReplaceAllString(preview.stdout, " ") + preview.stderr).NotTo(MatchRegexp("--adopt|Change it to Delete|Argo CD|kustomize"))
+	},
+		Entry("of Terraform", "HashiCorp"),
+		Entry("of Pulumi", "pulumi-kubernetes-5c1d2a7e"),
+	)
+
+	DescribeTable("refuses to adopt what a module can still delete", func(ctx SpecContext, creator string) {
+		givenWrites(ctx, creator)
+		refused := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(refused.code).To(Equal(1))
+		Expect(refused.stderr).To(And(ContainSubstring("adopt-terraform.md"), ContainSubstring(asKubectl)))
+		Expect(tryHere(ctx, "kubectl get appl --output=name").stdout).To(BeEmpty())
+		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes", asKubectl), 2, 3)
 	},
 		Entry("of Terraform", "HashiCorp"),
 		Entry("of Pulumi", "pulumi-kubernetes-5c1d2a7e"),
