@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 )
 
 // details checks the pages of unusual Applications, and that an update preserves the filter and the focus.
@@ -81,6 +82,56 @@ func details(t *testing.T, w *world, browser context.Context, address string) {
 		expect(t, tab, fmt.Sprintf(switchTo, true), "")
 		expect(t, tab, fmt.Sprintf(switchTo, false), "returned")
 		do(t, tab, chromedp.WaitReady(chromedp.CSS("html:not(.returned)")))
+	})
+	t.Run("a paused Application has no time of an earlier state", func(t *testing.T) {
+		expect(t, visit(t, address), `document.querySelector('tr:has([href="shop/`+name+`"]) [data-is=since]').textContent`, "")
+		expect(t, visit(t, address+"shop/"+name), `String(document.querySelector("header").innerText.match(/Paused.*/))`, "Paused")
+	})
+	t.Run("long values are whole, with their difference marked", func(t *testing.T) {
+		const options = "-Xms512m -Xmx%s -XX:+UseG1GC -XX:MaxGCPauseMillis=200 -Dspring.profiles.active=production -Dpool.size=%d"
+		wanted, live := fmt.Sprintf(options, "1g", 10), fmt.Sprintf(options, "2g", 50)
+		w.apply(t, "java", "{image: registry.example/java, env: [{name: JAVA_OPTS, value: '"+wanted+"'}]}")
+		defer w.kubectl(t, "delete", application+"java")
+		w.kubectl(t, "wait", "--for=condition=Ready", application+"java", "--timeout=3m")
+		w.kubectl(t, "set", "env", "deployment/java", "JAVA_OPTS="+live)
+		tab := visit(t, address+"shop/java")
+		expect(t, tab, `String([...document.querySelectorAll(".card td[data-is] code")].map((e) => e.innerText))`, wanted+","+live)
+		pictures(t, tab, "long")
+	})
+	t.Run("a search matches the words of kubectl, and outlasts Back", func(t *testing.T) {
+		const shown = `String([...document.querySelectorAll("#list tr:not([hidden]) a")].map((e) => e.textContent).sort())`
+		for word, want := range map[string]string{"FieldConflict web": "web", "Failed invoices": "invoices", "Running pay ments-api": "payments"} {
+			tab := visit(t, address)
+			do(t, tab, chromedp.SendKeys(chromedp.CSS("#search"), word))
+			expect(t, tab, shown, want)
+			do(t, tab, chromedp.Click(`//a[.="`+want+`"]`), chromedp.WaitVisible(chromedp.CSS(".card")))
+			evaluate[bool](t, tab, `history.back(), true`)
+			do(t, tab, chromedp.WaitVisible(chromedp.CSS("#search")))
+			expect(t, tab, `document.getElementById("search").value`, word)
+			expect(t, tab, shown, want)
+		}
+	})
+	t.Run("the heading and the empty list name the selector", func(t *testing.T) {
+		selected := w.ui(t, "--selector=team=none")
+		t.Run("in a tab", func(t *testing.T) {
+			do(t, visit(t, selected), chromedp.WaitVisible(`//body[contains(header/h1, "team=none")]/p[@id="empty"][contains(., "team=none")]`))
+		})
+	})
+	t.Run("Escape closes the details of a line, on a page whose address ends with a slash", func(t *testing.T) {
+		const open = `String([...document.querySelectorAll(".details")].filter((e) => e.checkVisibility()).length)`
+		tab := visit(t, address+"shop/web/")
+		do(t, tab, chromedp.Click(chromedp.CSS(".line.conflicting")))
+		expect(t, tab, open, "1")
+		do(t, tab, chromedp.KeyEvent(kb.Escape))
+		expect(t, tab, open, "0")
+		do(t, tab, chromedp.Click(chromedp.CSS(".line.conflicting")))
+		expect(t, tab, open, "1")
+		expect(t, tab, `document.querySelector("header a").href`, address)
+	})
+	t.Run("the time of the last read advances without a change", func(t *testing.T) {
+		tab := visit(t, address+"shop/stranger")
+		first := evaluate[string](t, tab, `document.getElementById("read").textContent`)
+		do(t, tab, chromedp.WaitVisible(`//span[@id="read"][.!="`+first+`"]`))
 	})
 	t.Run("a search without a match says so", func(t *testing.T) {
 		do(t, visit(t, address), chromedp.SendKeys(chromedp.CSS("#search"), "nothing-has-this"), chromedp.WaitVisible(`//p[contains(., "No Application matches")]`))

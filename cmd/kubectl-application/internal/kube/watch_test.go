@@ -90,6 +90,32 @@ func TestWatchRecoversQuicklyFromOneSlowCallback(t *testing.T) {
 	})
 }
 
+func TestLostWatchEndsTheCooldown(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), 25*time.Second)
+		defer cancel()
+		changes := watch.NewFake()
+		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
+				if changes.IsStopped() {
+					return nil, apierrors.NewServiceUnavailable("")
+				}
+				return changes, nil
+			},
+		})}
+		time.AfterFunc(time.Second, func() { changes.Modify(nil) })
+		time.AfterFunc(15*time.Second, changes.Stop) // in the cooldown of 40 seconds after the second read
+		begin, reads := time.Now(), []time.Duration{}
+		c.AfterChanges(ctx, oneKind, func() {
+			reads = append(reads, time.Since(begin))
+			time.Sleep(4 * time.Second)
+		})
+		if len(reads) != 3 || reads[2] > 17*time.Second {
+			t.Errorf("the callback ran at %s", reads)
+		}
+	})
+}
+
 func TestFailingWatchFallsBackToPolling(t *testing.T) {
 	for name, c := range map[string]struct {
 		err      error

@@ -39,10 +39,13 @@ func (s *server) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{token}/{$}", func(w http.ResponseWriter, r *http.Request) {
 		if s.scope.AllNamespaces {
-			s.respond(w, r, &source{client: s.client.In(""), title: "Applications"})
+			s.respond(w, r, &source{client: s.client.In(""), title: "Applications" + s.selection()})
 			return
 		}
-		s.respond(w, r, &source{client: s.client, title: "Applications in " + s.client.Namespace})
+		s.respond(w, r, &source{client: s.client, title: "Applications in " + s.client.Namespace + s.selection()})
+	})
+	mux.HandleFunc("GET /{token}/{namespace}/{name}/{$}", func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, "../"+url.PathEscape(r.PathValue("name")), http.StatusTemporaryRedirect) // the page's links are relative
 	})
 	mux.HandleFunc("GET /{token}/{namespace}/{name}", func(w http.ResponseWriter, r *http.Request) {
 		namespace, name := r.PathValue("namespace"), r.PathValue("name")
@@ -61,6 +64,14 @@ func (s *server) handler() http.Handler {
 		}
 		mux.ServeHTTP(w, r)
 	})
+}
+
+// selection continues a title with --selector, if it is set.
+func (s *server) selection() string {
+	if s.scope.Selector == "" {
+		return ""
+	}
+	return " with the labels " + s.scope.Selector
 }
 
 // source identifies the content of a page: the Application with the name, or the list if the name is empty.
@@ -91,6 +102,7 @@ func (s *server) respond(w http.ResponseWriter, r *http.Request, from *source) {
 func (s *server) read(ctx context.Context, from *source) (page.Page, int) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
+	began := time.Now()
 	read := s.application
 	if from.name == "" {
 		read = s.list
@@ -102,7 +114,7 @@ func (s *server) read(ctx context.Context, from *source) (page.Page, int) {
 	} else {
 		s.seen.Store(from.title, true)
 	}
-	p.Title, p.LinksToList, p.Live, p.Cluster, p.Now = from.title, from.name != "", true, s.cluster, time.Now()
+	p.Title, p.LinksToList, p.Live, p.Cluster, p.Now = from.title, from.name != "", true, s.cluster, began
 	return p, code
 }
 
@@ -133,7 +145,7 @@ func (s *server) list(ctx context.Context, c *kube.Client, from *source) (page.P
 	reports, unread := list.Reports()
 	p := page.Page{List: status.OutagesFirst(reports), Redacted: s.redact, Trouble: unread}
 	if len(reports) == 0 {
-		p.EmptyList = "No Applications were found."
+		p.EmptyList = "No Applications" + s.selection() + " were found."
 		if !s.scope.AllNamespaces {
 			p.EmptyList += " To see other namespaces, run the command again with --namespace or --all-namespaces."
 		}

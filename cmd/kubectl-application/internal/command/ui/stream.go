@@ -27,12 +27,12 @@ const (
 	patience = 10 * time.Second
 )
 
-// stream sends the page as a server-sent event whenever its content changes, and heartbeats in between.
+// stream sends the page as a server-sent event whenever its content changes. The heartbeats in between have the time of the last read.
 func (s *server) stream(ctx context.Context, w http.ResponseWriter, from *source) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	pages := make(chan page.Page)
 	go s.follow(ctx, from, pages)
-	for sent := ""; ctx.Err() == nil; {
+	for sent, readAt := "", ""; ctx.Err() == nil; {
 		var content strings.Builder
 		select {
 		case <-ctx.Done():
@@ -41,12 +41,13 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, from *source
 			if page.Write(&content, p) != nil {
 				return
 			}
+			readAt = p.ReadAt()
 		}
-		if content.Len() == 0 || content.String() == sent {
-			fmt.Fprint(w, "event: heartbeat\ndata:\n\n")
+		if timeless := strings.Replace(content.String(), readAt, "", 1); timeless == "" || timeless == sent {
+			fmt.Fprintf(w, "event: heartbeat\ndata:%s\n\n", readAt)
 		} else if encoded, err := json.Marshal(content.String()); err == nil {
 			fmt.Fprintf(w, "data: %s\n\n", encoded)
-			sent = content.String()
+			sent = timeless
 		}
 		_ = http.NewResponseController(w).Flush()
 	}

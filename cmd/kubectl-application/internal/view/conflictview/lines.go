@@ -26,7 +26,7 @@ type lineDifference struct{ onlyLive, onlyDesired []line }
 
 // differingLines compares the values of a conflict. It reports false if both fit the limit, or if they do not consist of lines.
 func differingLines(c *conflicts.Conflict, limit int) (lineDifference, bool) {
-	wholeDesired, wholeLive := wholeValues(c)
+	wholeDesired, wholeLive := WholeValues(c)
 	fits := max(len([]rune(wholeDesired)), len([]rune(wholeLive))) <= limit
 	if fits || c.Excludes != "" {
 		return lineDifference{}, false

@@ -18,12 +18,12 @@ const (
 
 // Values renders the desired and the live value for a table. Two long values start shortly before their first difference.
 func Values(c *conflicts.Conflict) (desired, live string) {
-	desired, live = wholeValues(c)
+	desired, live = WholeValues(c)
 	return shorten(desired, live, maxInTable)
 }
 
-// wholeValues renders both values. The plugin cannot compute the desired status.
-func wholeValues(c *conflicts.Conflict) (desired, live string) {
+// WholeValues renders both values. The plugin cannot compute the desired status.
+func WholeValues(c *conflicts.Conflict) (desired, live string) {
 	desired, live = words.Pair(c.Desired, c.Live)
 	applyRemovesIt := c.Effect != "" && c.Desired == nil && c.Live != nil
 	switch {

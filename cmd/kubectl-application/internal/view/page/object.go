@@ -56,7 +56,7 @@ func (l line) Labelled() bool { return l.Nobody || len(l.Owners) > 0 }
 
 // Desired returns the Application's value for the line's conflicting field.
 func (l line) Desired() string {
-	desired, _ := conflictview.Values(l.Conflict)
+	desired, _ := conflictview.WholeValues(l.Conflict)
 	return desired
 }
 

@@ -46,6 +46,9 @@ type Page struct {
 	Trouble error
 }
 
+// ReadAt returns Now as a live page shows it.
+func (p Page) ReadAt() string { return p.Now.Format("15:04:05 MST") }
+
 // Object is one object to show with the owners of its fields.
 type Object struct {
 	// Name includes the kind, as in "Deployment web".

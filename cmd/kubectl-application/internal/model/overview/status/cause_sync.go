@@ -42,6 +42,15 @@ func syncOf(s *snapshot.State, conflicting []conflicts.Conflict, plans children.
 	return sync
 }
 
+// reasonSince returns since, or nil for a reason that can begin without a transition of the condition.
+func (s syncState) reasonSince() *metav1.Time {
+	isQuiet := s.reason == v1alpha1.ReasonPaused || s.reason == v1alpha1.ReasonFieldsYielded
+	if isQuiet || s.isInSync && s.reason != v1alpha1.ReasonSynced {
+		return nil
+	}
+	return s.since
+}
+
 // syncObstacle explains why an Application is not in sync. Every release passes through a moment in which the
 // operator has yet to act, so that alone is not a failure.
 func syncObstacle(s *snapshot.State, conflicting []conflicts.Conflict, plans children.Plans, message string) problem {

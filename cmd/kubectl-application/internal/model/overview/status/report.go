@@ -129,6 +129,11 @@ func (r *Report) Service() string {
 	return strings.Join(parts, ", ")
 }
 
+// SyncedSince returns Since, or nil if the reason of Synced can be newer than that.
+func (r *Report) SyncedSince() *metav1.Time {
+	return syncState{isInSync: r.InSync, reason: r.Synced, since: r.Since}.reasonSince()
+}
+
 // Unreachable returns the reason why the Service does not reach the pods, or "" if it does.
 func (r *Report) Unreachable() string { return problemIn(r.Reachable).message }
 
