@@ -137,7 +137,7 @@ func (s *server) failure(from *source, err error) (page.Page, int) {
 }
 
 func (s *server) list(ctx context.Context, c *kube.Client, from *source) (page.Page, error) {
-	list := &status.List{Target: s.target, Redact: s.redact}
+	list := &status.List{Target: s.target, Redact: s.redact, OmitsCautions: true}
 	err := snapshot.EachWithBudgets(ctx, c, s.scope, func(found *snapshot.State) {
 		from.kinds.Add(found)
 		list.Add(found)

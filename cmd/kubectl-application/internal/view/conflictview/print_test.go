@@ -149,7 +149,7 @@ func FuzzFind(f *testing.F) {
 			App:         child.App,
 			Application: conflictstest.Application(t, conflictstest.Spec),
 			Children:    []*children.Child{child},
-		}, nil)
+		}, conflicts.Advice{ForAll: true, ForEach: true}, nil)
 		if err != nil {
 			return // a malformed entry may be rejected
 		}

@@ -39,6 +39,8 @@ type Kept struct {
 	ByHand map[Unresolved]string
 
 	checks int
+	// endsAll is set if the last accepted edit leaves its child without any conflict, which spares another plan.
+	endsAll bool
 	all    []*children.Child
 }
 
@@ -76,6 +78,9 @@ func (k *Kept) resolveChild(child *children.Child, selection *children.Selection
 		child, err = child.After(k.Edited)
 		if err != nil {
 			return err
+		}
+		if !isFirst && k.endsAll {
+			return k.unsetShared(child, selection, options)
 		}
 		conflicting, err := selection.Conflicts(child)
 		if err != nil {
@@ -147,24 +152,35 @@ func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, 
 // server would store, because a policy may drop the change.
 func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options Options, fields ...string) bool {
 	k.checks++
-	if !isResolved(child, edit.Edited, fields) {
+	isEnded, endsAll := isResolved(child, edit.Edited, fields)
+	if !isEnded {
 		return false
 	}
-	if options.DryRunEdit == nil {
-		return true
+	if options.DryRunEdit != nil {
+		stored, err := options.DryRunEdit(edit.Edited)
+		if err != nil || !edit.survivesIn(stored) {
+			return false
+		}
+		if isEnded, _ = isResolved(child, stored, fields); !isEnded {
+			return false
+		}
 	}
-	stored, err := options.DryRunEdit(edit.Edited)
-	return err == nil && edit.survivesIn(stored) && isResolved(child, stored, fields)
+	k.endsAll = endsAll
+	return true
 }
 
 // isResolved reports whether, under an edited Application, the child is still desired and none of the fields conflicts.
-func isResolved(child *children.Child, edited *unstructured.Unstructured, fields []string) bool {
+// endsAll reports whether no other field conflicts either.
+func isResolved(child *children.Child, edited *unstructured.Unstructured, fields []string) (isEnded, endsAll bool) {
 	child, err := child.After(edited)
 	if err != nil || child.Intent == nil {
-		return false
+		return false, false
 	}
 	plan, err := child.Plan()
-	return err == nil && !slices.ContainsFunc(plan.Conflicts, func(o ownership.Conflict) bool { return slices.Contains(fields, o.Field) })
+	if err != nil {
+		return false, false
+	}
+	return !slices.ContainsFunc(plan.Conflicts, func(o ownership.Conflict) bool { return slices.Contains(fields, o.Field) }), len(plan.Conflicts) == 0
 }
 
 func (k *Kept) add(edit *Edit) {

@@ -16,6 +16,8 @@ type List struct {
 	Target func(namespace string) shell.Target
 	// Redact hides the values that may be secret, also where a message quotes them, and the text of a denial.
 	Redact bool
+	// OmitsCautions saves their cost for a screen that prints none, such as a table.
+	OmitsCautions bool
 
 	reports []*Report
 	failed  error
@@ -34,7 +36,12 @@ func (l *List) Add(s *snapshot.State) {
 	}
 	s = s.WithoutStranger()
 	target := l.Target(s.App.Namespace)
-	l.reports = append(l.reports, diagnose(target, s, conflicting, plans).report(target, s))
+	d := diagnose(target, s, conflicting, plans)
+	report := d.report(target, s)
+	if !l.OmitsCautions {
+		d.addCautions(&report.Screen, target, s)
+	}
+	l.reports = append(l.reports, report)
 }
 
 // Reports returns the reports, problems first. The slice is never nil. The error names the children that could not be

@@ -72,7 +72,10 @@ type Report struct {
 
 // New returns the report on an Application that has the given conflicts.
 func New(target shell.Target, s *snapshot.State, conflicting []conflicts.Conflict) *Report {
-	return diagnose(target, s, conflicting, nil).report(target, s)
+	d := diagnose(target, s, conflicting, nil)
+	report := d.report(target, s)
+	d.addCautions(&report.Screen, target, s)
+	return report
 }
 
 func (d *diagnosis) report(target shell.Target, s *snapshot.State) *Report {

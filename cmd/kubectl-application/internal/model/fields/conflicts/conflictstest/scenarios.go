@@ -159,7 +159,8 @@ func ConflictsOf(t *testing.T, application *unstructured.Unstructured, all ...*c
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := conflicts.WithCheckedResolutions(shell.Target{Namespace: app.Namespace}, &snapshot.State{App: app, Application: application, Children: all}, nil)
+	s := &snapshot.State{App: app, Application: application, Children: all}
+	found, err := conflicts.WithCheckedResolutions(shell.Target{Namespace: app.Namespace}, s, conflicts.Advice{ForAll: true, ForEach: true}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
