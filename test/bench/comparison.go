@@ -23,9 +23,9 @@ type comparison struct {
 }
 
 func (c *comparison) register(flags *flag.FlagSet) {
-	flags.StringVar(&c.sizes, "sizes", "", "compare, typical, shards, load, memory: numbers of Applications. Empty: 200; 600 for shards; 1000,2000,3000 typical ones for memory.")
+	flags.StringVar(&c.sizes, "sizes", "", "compare, typical, shards, load, memory, plugin: numbers of Applications. Empty: 200; 600 for shards; 15,150 for plugin; 1000,2000,3000 typical ones for memory.")
 	flags.StringVar(&c.foreign, "foreign", "0", "compare, typical, shards: numbers of unrelated Deployments and Services.")
-	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, typical, shards: number of times that each side is measured.")
+	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, typical, shards, plugin: number of times that each side is measured.")
 	flags.BoolVar(&c.options.Full, "full", false, "compare, shards: measure on the full control plane, where Deployments roll out.")
 	flags.StringVar(&c.sides, "sides", strings.Join(compare.Sides(), ","), "compare: programs to measure.")
 	flags.StringVar(&c.options.Baseline, "baseline", "", "compare, typical, memory, resync: binary of another build of the operator, to measure as one more side.")

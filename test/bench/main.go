@@ -36,6 +36,7 @@ func main() {
 
 func run(ctx context.Context, args []string) error {
 	var c comparison
+	var baselinePlugin string
 	benchmarks := []benchmark{
 		{"compare", c.run},
 		{"typical", c.runTypical},
@@ -45,6 +46,9 @@ func run(ctx context.Context, args []string) error {
 		}},
 		{"bystander", measureBystander},
 		{"resync", func(ctx context.Context) error { return measureResync(ctx, c.options.Baseline) }},
+		{"plugin", func(ctx context.Context) error {
+			return measurePlugin(ctx, cmp.Or(c.sizes, "15,150"), baselinePlugin, c.options.Rounds)
+		}},
 		{"load", func(ctx context.Context) error { return measureLoad(ctx, cmp.Or(c.sizes, "200")) }},
 	}
 	names := make([]string, len(benchmarks))
@@ -54,6 +58,7 @@ func run(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
 	only := flags.String("only", names[0], "Benchmarks to run, separated by commas: "+strings.Join(names, ", ")+".")
 	c.register(flags)
+	flags.StringVar(&baselinePlugin, "baseline-plugin", "", "plugin: binary of another build of the plugin, to measure as one more side.")
 	flags.IntVar(&many, "many", many, "memory: size of the largest population of ordinary Applications.")
 	flags.StringVar(&nameFilter, "among", nameFilter, "memory: measure only the populations whose names contain this text.")
 	flags.DurationVar(&phaseDuration, "lasting", phaseDuration, "bystander: how long each phase takes.")
