@@ -1,7 +1,6 @@
 package manifest
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -9,14 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/kustomize"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/predict/operatorapply"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // WarnOfKustomize prints a warning for each Application that kustomize leaves on an old image or an old configuration.
@@ -25,11 +21,6 @@ func (i *Input) WarnOfKustomize(out io.Writer, objects []Object) {
 	for _, warning := range slices.Concat(i.missedFields(objects), outdatedHashes(objects)) {
 		fmt.Fprintln(out, "Warning: "+printable.Text(warning))
 	}
-}
-
-// IsApplication reports whether the object is an Application, of any version.
-func (o Object) IsApplication() bool {
-	return o.GroupVersionKind().GroupKind() == appobject.Application.GroupVersionKind().GroupKind()
 }
 
 func applicationsIn(objects []Object) []Object {
@@ -111,26 +102,4 @@ func outdatedHashes(objects []Object) []string {
 		}
 	}
 	return warnings
-}
-
-// DeletionWarnings returns a warning for each child that the operator would delete although one of the objects is its manifest.
-// A manifest without a namespace belongs to defaultNamespace.
-func DeletionWarnings(objects []Object, defaultNamespace string, outcomes []*operatorapply.Outcome) (warnings []string) {
-	for _, outcome := range outcomes {
-		if !outcome.HasLeftSpec {
-			continue
-		}
-		if slices.ContainsFunc(objects, func(o Object) bool { return o.declares(outcome.Child.Live, defaultNamespace) }) {
-			warnings = append(warnings, fmt.Sprintf("the operator would delete %s, although your files declare it. "+
-				"Detach it first, as %s describes", outcome.Child.Reference(), words.DetachPage))
-		}
-	}
-	return warnings
-}
-
-// declares reports whether the object is a manifest of the live object, in any API version.
-func (o Object) declares(live *unstructured.Unstructured, defaultNamespace string) bool {
-	return o.GroupVersionKind().GroupKind() == live.GroupVersionKind().GroupKind() &&
-		cmp.Or(o.GetNamespace(), defaultNamespace) == live.GetNamespace() &&
-		o.GetName() == live.GetName()
 }

@@ -1,4 +1,4 @@
-package status
+package message_test
 
 import (
 	"testing"
