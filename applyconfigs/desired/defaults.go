@@ -30,7 +30,7 @@ func operatorDefaults(app *v1alpha1.Application, kind string) (all, yielding *fi
 			all.Insert(in("targetPort"))
 			if !p.hasServiceName(app) {
 				all.Insert(in("name"))
-				if p.index == mainIndex && app.Spec.PortName == nil {
+				if p.IsMain() && app.Spec.PortName == nil {
 					yielding.Insert(in("name"))
 				}
 			}

@@ -36,7 +36,7 @@ func deploymentWith(app *v1alpha1.Application, values shortFieldValues) (*appsv1
 		WithLifecycle(short.Lifecycle).
 		WithSecurityContext(short.SecurityContext).
 		WithVolumeMounts(short.VolumeMounts...)
-	for _, p := range portsOf(app) {
+	for _, p := range SpecPorts(app) {
 		container.WithPorts(p.inContainer())
 	}
 	dropEmptyValues(container)

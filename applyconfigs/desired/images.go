@@ -1,14 +1,26 @@
 package desired
 
 import (
+	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired/partial"
 )
+
+// ImageOf returns the image of the main container of some pods. If the spec has renamed that container since, it is the first one.
+func ImageOf(app *v1alpha1.Application, pods *corev1.PodTemplateSpec) string {
+	containers := pods.Spec.Containers
+	if len(containers) == 0 {
+		return ""
+	}
+	main := slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() })
+	return containers[max(main, 0)].Image
+}
 
 // An unset variable in a pipeline leaves an image such as "shop:". The API server accepts it in a Deployment, whose pods then
 // never start. The CRD must not reject it: after a rejection, Flux's force: true deletes the Application.

@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// port is one of the results of [v1alpha1.Application.Ports], with its place in the spec.
-type port struct {
+// SpecPort is one of the results of [v1alpha1.Application.Ports], with its place in the spec.
+type SpecPort struct {
 	v1alpha1.Port
 	// index is the position in spec.additionalPorts, or mainIndex for spec.port.
 	index int
@@ -20,27 +20,28 @@ type port struct {
 
 const mainIndex = -1
 
-func portsOf(app *v1alpha1.Application) []port {
+// SpecPorts returns spec.port and the entries of spec.additionalPorts.
+func SpecPorts(app *v1alpha1.Application) []SpecPort {
 	all := app.Ports()
-	ports := make([]port, len(all))
+	ports := make([]SpecPort, len(all))
 	first := len(app.Spec.AdditionalPorts) - len(all)
 	for i := range all {
-		ports[i] = port{all[i], first + i}
+		ports[i] = SpecPort{all[i], first + i}
 	}
 	return ports
 }
 
 // servicePortsOf returns the ports that the Service has.
-func servicePortsOf(app *v1alpha1.Application) []port {
-	return slices.DeleteFunc(portsOf(app), func(p port) bool { return p.ServicePort == nil })
+func servicePortsOf(app *v1alpha1.Application) []SpecPort {
+	return slices.DeleteFunc(SpecPorts(app), func(p SpecPort) bool { return p.ServicePort == nil })
 }
 
-// portAt returns the port of the spec from which a list item in the ports of a child is generated.
-func portAt(app *v1alpha1.Application, kind string, item fieldpath.PathElement) (port, bool) {
+// PortAt returns the port of the spec from which a list item in the ports of a child is generated.
+func PortAt(app *v1alpha1.Application, kind string, item fieldpath.PathElement) (SpecPort, bool) {
 	if item.Key == nil {
-		return port{}, false
+		return SpecPort{}, false
 	}
-	for _, p := range portsOf(app) {
+	for _, p := range SpecPorts(app) {
 		if kind == ServiceKind.Kind && p.ServicePort != nil && item.Equals(p.serviceItem()) {
 			return p, true
 		}
@@ -48,13 +49,25 @@ func portAt(app *v1alpha1.Application, kind string, item fieldpath.PathElement) 
 			return p, true
 		}
 	}
-	return port{}, false
+	return SpecPort{}, false
 }
 
-// field returns the path in the Application of one of the port's fields, given its name in spec.additionalPorts.
-func (p *port) field(name string) fieldpath.Path {
+// IsMain reports whether the port is spec.port.
+func (p *SpecPort) IsMain() bool { return p.index == mainIndex }
+
+// PathInService returns the path of the port in the Service, which must have it, or the path of one of its fields.
+func (p *SpecPort) PathInService(field ...string) fieldpath.Path {
+	path := fieldpath.MakePathOrDie("spec", "ports", p.serviceItem().Key)
+	for _, name := range field {
+		path = append(path, fieldpath.FieldNameElement(name))
+	}
+	return path
+}
+
+// Field returns the path in the Application of one of the port's fields, given its name in spec.additionalPorts.
+func (p *SpecPort) Field(name string) fieldpath.Path {
 	switch {
-	case p.index != mainIndex:
+	case !p.IsMain():
 		return fieldpath.MakePathOrDie("spec", "additionalPorts", p.index, name)
 	case name == "name":
 		name = "portName"
@@ -63,23 +76,23 @@ func (p *port) field(name string) fieldpath.Path {
 }
 
 // hasServiceName reports whether the spec states the name of the port in the Service.
-func (p *port) hasServiceName(app *v1alpha1.Application) bool {
-	if p.index == mainIndex {
+func (p *SpecPort) hasServiceName(app *v1alpha1.Application) bool {
+	if p.IsMain() {
 		return app.Spec.ServicePortName != nil
 	}
 	return app.Spec.AdditionalPorts[p.index].ServicePortName != nil
 }
 
-func (p *port) containerItem() fieldpath.PathElement {
+func (p *SpecPort) containerItem() fieldpath.PathElement {
 	return portItem("containerPort", p.Port.Port, p.Protocol)
 }
 
-func (p *port) serviceItem() fieldpath.PathElement {
+func (p *SpecPort) serviceItem() fieldpath.PathElement {
 	return portItem("port", *p.ServicePort, p.Protocol)
 }
 
 // namePath returns the path of the port's name in the Deployment.
-func (p *port) namePath(app *v1alpha1.Application) fieldpath.Path {
+func (p *SpecPort) namePath(app *v1alpha1.Application) fieldpath.Path {
 	return append(mainContainer(app), portsField, p.containerItem(), nameField)
 }
 
@@ -90,7 +103,7 @@ func portItem(key string, number int32, protocol corev1.Protocol) fieldpath.Path
 	return fieldpath.PathElement{Key: fieldpath.KeyByFields(key, int64(number), "protocol", string(protocol))}
 }
 
-func (p *port) inContainer() *corev1ac.ContainerPortApplyConfiguration {
+func (p *SpecPort) inContainer() *corev1ac.ContainerPortApplyConfiguration {
 	config := corev1ac.ContainerPort().WithContainerPort(p.Port.Port)
 	if p.Name != "" {
 		config.WithName(p.Name)
@@ -103,7 +116,7 @@ func (p *port) inContainer() *corev1ac.ContainerPortApplyConfiguration {
 
 // inService returns the port of the Service. Unless the spec asks for numbers, it targets the container port by name if there
 // is one, so that both old and new pods stay reachable while a new port number rolls out.
-func (p *port) inService(app *v1alpha1.Application) *corev1ac.ServicePortApplyConfiguration {
+func (p *SpecPort) inService(app *v1alpha1.Application) *corev1ac.ServicePortApplyConfiguration {
 	config := corev1ac.ServicePort().WithPort(*p.ServicePort).WithTargetPort(intstr.FromInt32(p.Port.Port))
 	if p.Name != "" && !app.Spec.TargetPortsByNumber {
 		config.WithTargetPort(intstr.FromString(p.Name))

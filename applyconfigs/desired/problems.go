@@ -179,14 +179,14 @@ func unnamedPort(app *v1alpha1.Application, service *corev1.Service) string {
 	}
 
 	// Find a generated port and an entry of spec.service. For both, prefer one without a name.
-	var generated *port
+	var generated *SpecPort
 	var entry *corev1.ServicePort
 	isUnnamed := false
 	sources := SourcesOf(app)
 	for i := range service.Spec.Ports {
 		live := &service.Spec.Ports[i]
 		item := portItem("port", live.Port, cmp.Or(live.Protocol, corev1.ProtocolTCP))
-		if p, isGenerated := portAt(app, ServiceKind.Kind, item); isGenerated {
+		if p, isGenerated := PortAt(app, ServiceKind.Kind, item); isGenerated {
 			if generated == nil || live.Name == "" {
 				generated = &p
 				isUnnamed = live.Name == ""
@@ -208,7 +208,7 @@ func unnamedPort(app *v1alpha1.Application, service *corev1.Service) string {
 		return "" // the port without a name is another manager's
 	}
 
-	field := func(name string) string { return strings.TrimPrefix(generated.field(name).String(), ".") }
+	field := func(name string) string { return strings.TrimPrefix(generated.Field(name).String(), ".") }
 	naming := "give the entry a name"
 	if isUnnamed {
 		naming = "set " + field("servicePortName")

@@ -86,7 +86,7 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	// Look the field up in the short fields.
 	short, shortField := s.short(kind, path)
 	hasShortField := shortField != nil
-	if _, isPort := portAt(s.app, kind, path[len(path)-1]); hasShortField && shortField.derived && isPort {
+	if _, isPort := PortAt(s.app, kind, path[len(path)-1]); hasShortField && shortField.derived && isPort {
 		return short, true // a generated port comes from its short field, even if the partial object sets other fields of that port
 	}
 

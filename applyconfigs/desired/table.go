@@ -22,8 +22,8 @@ const (
 	ServiceID    ID = "service"
 )
 
-// Child describes one child that an Application can have; it is a row of [Table]. The operator and the plugin handle
-// the optional kinds only through these rows.
+// Child describes one child that an Application can have; it is a row of [Table]. Reading, applying, deleting and showing
+// a child needs only its row. Rules on what a kind means, such as the ports of a route, are in the packages that apply them.
 type Child struct {
 	// ID is also the resource name that kubectl accepts for the kind.
 	ID   ID

@@ -50,7 +50,12 @@ func (k kind) typed(content value.Value, options ...typed.ValidationOptions) (*t
 
 // TypeAt returns the type of the field at a path. The result is empty if the schema has no such field.
 func (i *Intent) TypeAt(path fieldpath.Path) smdschema.Atom {
-	atom, _ := i.kind.schema().Resolve(i.kind.ref())
+	return TypeIn(i.kind.schema(), i.kind.ref(), path)
+}
+
+// TypeIn is like [Intent.TypeAt], for a path below any type of a schema.
+func TypeIn(schema *smdschema.Schema, root smdschema.TypeRef, path fieldpath.Path) smdschema.Atom {
+	atom, _ := schema.Resolve(root)
 	for _, element := range path {
 		var next smdschema.TypeRef
 		switch {
@@ -59,13 +64,16 @@ func (i *Intent) TypeAt(path fieldpath.Path) smdschema.Atom {
 		case atom.List != nil:
 			next = atom.List.ElementType
 		}
-		atom, _ = i.kind.schema().Resolve(next)
+		atom, _ = schema.Resolve(next)
 	}
 	return atom
 }
 
-// FieldType returns the type of a field of a struct, or of an entry of a map.
+// FieldType returns the type of a field of a struct, or of an entry of a map. It is empty if t is nil.
 func FieldType(t *smdschema.Map, name string) smdschema.TypeRef {
+	if t == nil {
+		return smdschema.TypeRef{}
+	}
 	if field, declared := t.FindField(name); declared {
 		return field.Type
 	}

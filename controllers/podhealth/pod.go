@@ -16,8 +16,8 @@ import (
 // ofNode reports a pod that the node lifecycle controller has marked as not ready. That controller changes only the condition
 // Ready, and unlike the kubelet, gives no reason. The finding is not Failing, because the pod is not at fault.
 func ofNode(pod *corev1.Pod) []Finding {
-	ready := conditionOf(pod, corev1.PodReady)
-	if ready.Status != corev1.ConditionFalse || ready.Reason != "" || conditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
+	ready := ConditionOf(pod, corev1.PodReady)
+	if ready.Status != corev1.ConditionFalse || ready.Reason != "" || ConditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
 		return nil
 	}
 	node := "their node"
@@ -32,14 +32,14 @@ func ofNode(pod *corev1.Pod) []Finding {
 func ofReadinessGates(pod *corev1.Pod, now time.Time) (findings []Finding) {
 	statuses := pod.Status.ContainerStatuses
 	areReady := len(statuses) > 0 && !slices.ContainsFunc(statuses, func(s corev1.ContainerStatus) bool { return !s.Ready })
-	if !areReady && conditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
+	if !areReady && ConditionOf(pod, corev1.ContainersReady).Status != corev1.ConditionTrue {
 		return nil
 	}
 	if slices.ContainsFunc(statuses, func(s corev1.ContainerStatus) bool { return hasJustStarted(s.State.Running, now) }) {
 		return nil
 	}
 	for _, gate := range pod.Spec.ReadinessGates {
-		if c := conditionOf(pod, gate.ConditionType); c.Status != corev1.ConditionTrue {
+		if c := ConditionOf(pod, gate.ConditionType); c.Status != corev1.ConditionTrue {
 			findings = append(findings, Finding{
 				Message: c.Message, Failing: true, rank: gated,
 				Summary: fmt.Sprintf("readiness gate %s has not passed (ReadinessGatesNotReady). Check the controller that sets this pod condition",
@@ -76,8 +76,8 @@ func lastChange(pod *corev1.Pod) time.Time {
 	return slices.MaxFunc(times, time.Time.Compare)
 }
 
-// conditionOf returns a condition of a pod, or the zero value if it is missing.
-func conditionOf(pod *corev1.Pod, conditionType corev1.PodConditionType) corev1.PodCondition {
+// ConditionOf returns a condition of a pod, or the zero value if it is missing.
+func ConditionOf(pod *corev1.Pod, conditionType corev1.PodConditionType) corev1.PodCondition {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == conditionType {
 			return c
@@ -87,7 +87,7 @@ func conditionOf(pod *corev1.Pod, conditionType corev1.PodConditionType) corev1.
 }
 
 func ofScheduling(pod *corev1.Pod) []Finding {
-	switch c := conditionOf(pod, corev1.PodScheduled); {
+	switch c := ConditionOf(pod, corev1.PodScheduled); {
 	case len(pod.Spec.SchedulingGates) > 0: // the finding has no Reason, because a gate can be part of a normal start
 		return []Finding{{
 			Failing: true, rank: gated,

@@ -25,7 +25,7 @@ func IsFailing(pod *corev1.Pod, now time.Time) bool {
 func UnreadySince(pod *corev1.Pod) time.Time {
 	// The kubelet writes the first condition together with startTime, and both are rounded to seconds.
 	const rounding = 2 * time.Second
-	ready := conditionOf(pod, corev1.PodReady)
+	ready := ConditionOf(pod, corev1.PodReady)
 	started := pod.Status.StartTime
 	if ready.Status != corev1.ConditionFalse || started == nil {
 		return time.Time{}
@@ -40,10 +40,10 @@ func UnreadySince(pod *corev1.Pod) time.Time {
 // IsDisrupted reports whether the cluster, and not the pod's program, caused the pod's latest loss of readiness or restart:
 // by a deletion, a drain, a preemption, an eviction, or a node that is lost or has rebooted.
 func IsDisrupted(pod *corev1.Pod) bool {
-	if pod.DeletionTimestamp != nil || HasEnded(pod) || conditionOf(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue {
+	if pod.DeletionTimestamp != nil || HasEnded(pod) || ConditionOf(pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue {
 		return true
 	}
-	ready := conditionOf(pod, corev1.PodReady)
+	ready := ConditionOf(pod, corev1.PodReady)
 	containers := containersOf(pod)
 	isUnready := func(c container) bool { return !c.Ready && !c.hasCompleted() }
 	// The node lifecycle controller changes only the condition Ready, and unlike the kubelet, gives no reason.

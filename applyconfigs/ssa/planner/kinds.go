@@ -28,7 +28,7 @@ var kinds = map[schema.GroupKind]kind{
 	{Group: "apps", Kind: "Deployment"}:  {rules: workloadRules("strategy"), scalable: true, hasPods: true},
 	{Group: "apps", Kind: "StatefulSet"}: {rules: workloadRules("updateStrategy"), scalable: true, hasPods: true},
 	{Group: "apps", Kind: "DaemonSet"}:   {rules: podRules(at("spec.template.spec")), hasPods: true},
-	{Kind: "Secret"}:                     {normalize: encodeStringData},
+	{Kind: "Secret"}:                     {normalize: EncodeStringData},
 	{Kind: "Service"}: {dualStack: true, rules: []rule{
 		uniqueName{of: at("spec.ports.*"), all: true},
 		// The API server drops the other fields of a load balancer when the type changes.
@@ -65,10 +65,10 @@ func Normalize(types apimanagedfields.TypeConverter, intent *ownership.Intent) (
 	return ownership.NewIntent(types, intent.Manager(), object)
 }
 
-// encodeStringData moves the stringData of a Secret into its data. The API server does that after it has tracked ownership, so a key of
+// EncodeStringData moves the stringData of a Secret into its data. The API server does that after it has tracked ownership, so a key of
 // stringData would overwrite another manager's value without a conflict, and would stay after it is removed from the configuration.
 // See https://github.com/kubernetes/kubernetes/issues/108008.
-func encodeStringData(secret map[string]any) {
+func EncodeStringData(secret map[string]any) {
 	texts, _ := secret["stringData"].(map[string]any)
 	delete(secret, "stringData")
 	for key, value := range texts {

@@ -11,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa/imagename"
 )
 
 // rule is a constraint of the API server's validation that the schema does not express. The applies of two managers can violate it
@@ -196,9 +197,7 @@ const imageField = "image"
 // programOf returns the last segment of a container's image name, without registry, tag and digest.
 func programOf(merged *ownership.Merged, container fieldpath.Path) string {
 	image, _ := merged.Value(child(container, imageField)).(string)
-	name, _, _ := strings.Cut(image[strings.LastIndex(image, "/")+1:], "@")
-	name, _, _ = strings.Cut(name, ":")
-	return name
+	return imagename.Split(image).Name
 }
 
 // podRules returns the rules of a pod spec.

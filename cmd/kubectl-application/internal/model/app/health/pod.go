@@ -18,12 +18,7 @@ func OfPod(pod *corev1.Pod) podhealth.Finding {
 
 // ReadyCondition returns the condition Ready of a pod, or the zero value if it has none.
 func ReadyCondition(pod *corev1.Pod) corev1.PodCondition {
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodReady {
-			return c
-		}
-	}
-	return corev1.PodCondition{}
+	return podhealth.ConditionOf(pod, corev1.PodReady)
 }
 
 // PodCause is the finding that best explains the problem of a pod.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/podhealth"
 )
 
@@ -61,17 +62,7 @@ func Recorded(app *v1alpha1.Application, replicaSet *appsv1.ReplicaSet) (v1alpha
 
 // Image returns the image of a ReplicaSet's main container, or of its first one if the main container had another name.
 func Image(app *v1alpha1.Application, replicaSet *appsv1.ReplicaSet) string {
-	return ImageOf(app, &replicaSet.Spec.Template)
-}
-
-// ImageOf is like Image, for a pod template.
-func ImageOf(app *v1alpha1.Application, template *corev1.PodTemplateSpec) string {
-	containers := template.Spec.Containers
-	if len(containers) == 0 {
-		return ""
-	}
-	main := slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == app.ContainerName() })
-	return containers[max(main, 0)].Image
+	return desired.ImageOf(app, &replicaSet.Spec.Template)
 }
 
 // Template returns a copy of a ReplicaSet's pod template as the Deployment had it.

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
@@ -67,7 +68,7 @@ func (b *builder) fill(node *Node, content any, ref schema.TypeRef, beneath []en
 	case map[string]any:
 		node.Shape = Map
 		for _, name := range fieldNames(node, content) {
-			b.add(node, &Node{Name: name}, content[name], fieldpath.FieldNameElement(name), fieldType(atom.Map, name), beneath)
+			b.add(node, &Node{Name: name}, content[name], fieldpath.FieldNameElement(name), ownership.FieldType(atom.Map, name), beneath)
 		}
 		if atom.Map != nil {
 			node.Whole = len(content) > 0 && atom.Map.ElementRelationship == schema.Atomic
@@ -137,16 +138,6 @@ func (b *builder) resolve(ref schema.TypeRef) schema.Atom {
 	}
 	atom, _ := b.schema.Resolve(ref)
 	return atom
-}
-
-func fieldType(fields *schema.Map, name string) schema.TypeRef {
-	if fields == nil {
-		return schema.TypeRef{}
-	}
-	if field, ok := fields.FindField(name); ok {
-		return field.Type
-	}
-	return fields.ElementType
 }
 
 // setStates sets the State of every node, and passes the owners of an atomic value on to the nodes inside it.

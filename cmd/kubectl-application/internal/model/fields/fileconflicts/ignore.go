@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-openapi/jsonpointer"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
@@ -39,7 +40,6 @@ var (
 	// A name may contain colons, as those of ClusterRoles do.
 	ignoreRuleSyntax = regexp.MustCompile(`^(?:([A-Za-z][A-Za-z0-9]*)(?:/([^/]+?))?:)?([./].+)$`)
 	listIndex        = regexp.MustCompile(`^[0-9]+$`)
-	pointerEscapes   = strings.NewReplacer("~1", "/", "~0", "~")
 )
 
 // ParseIgnoreRule parses [KIND[/NAME]:]PATH.
@@ -70,7 +70,7 @@ func (r IgnoreRule) PathIn(types apimanagedfields.TypeConverter, kind schema.Gro
 		if _, err := ownership.ParsePath(types, kind, item); err == nil && listIndex.MatchString(segment) {
 			path = item
 		} else {
-			path += "." + pointerEscapes.Replace(segment)
+			path += "." + jsonpointer.Unescape(segment)
 		}
 	}
 	return ownership.ParsePath(types, kind, path)

@@ -6,7 +6,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
@@ -19,56 +18,18 @@ var (
 	byNumberPath       = fieldpath.MakePathOrDie("spec", "targetPortsByNumber")
 )
 
-// shortPort is spec.port, or an entry of spec.additionalPorts.
-type shortPort struct {
-	v1alpha1.Port
-	// entry is the index in spec.additionalPorts. It is negative for spec.port.
-	entry int
-}
-
-func shortPorts(app *v1alpha1.Application) (ports []shortPort) {
-	all := app.Ports()
-	for i, port := range all {
-		ports = append(ports, shortPort{port, i - len(all) + len(app.Spec.AdditionalPorts)})
-	}
-	return ports
-}
-
-// field returns the path in the Application of one of the port's fields, given its name in spec.additionalPorts.
-func (p *shortPort) field(name string) fieldpath.Path {
-	switch {
-	case p.entry >= 0:
-		return fieldpath.MakePathOrDie("spec", "additionalPorts", p.entry, name)
-	case name == "name":
-		name = "portName"
-	}
-	return fieldpath.MakePathOrDie("spec", name)
-}
-
-// inService returns the path of the port in the Service, which must have it, or the path of one of its fields.
-func (p *shortPort) inService(field ...string) fieldpath.Path {
-	path := append(servicePortsPath.Copy(), portItem("port", int64(*p.ServicePort), p.Protocol))
-	for _, name := range field {
-		path = append(path, fieldpath.FieldNameElement(name))
-	}
-	return path
-}
-
-func portItem(key string, number int64, protocol corev1.Protocol) fieldpath.PathElement {
-	return fieldpath.PathElement{Key: fieldpath.KeyByFields(key, number, "protocol", string(protocol))}
-}
-
 // portAt returns the port of the short fields from which an item of the conflicting child is generated, or nil.
-func (c *conflict) portAt(item fieldpath.Path) *shortPort {
-	image := desired.ImagePath(c.child.App)
-	inContainer := slices.Concat(image[:len(image)-1], fieldpath.MakePathOrDie("ports"))
-	for _, p := range shortPorts(c.child.App) {
-		isServicePort := c.child.Object == appobject.Service && p.ServicePort != nil && item.Equals(p.inService())
-		isContainerPort := c.child.Object == appobject.Deployment &&
-			item.Equals(append(inContainer.Copy(), portItem("containerPort", int64(p.Port.Port), p.Protocol)))
-		if isServicePort || isContainerPort {
-			return &p
-		}
+func (c *conflict) portAt(item fieldpath.Path) *desired.SpecPort {
+	list := servicePortsPath
+	if c.child.Object == appobject.Deployment {
+		image := desired.ImagePath(c.child.App)
+		list = slices.Concat(image[:len(image)-1], fieldpath.MakePathOrDie("ports"))
+	}
+	if len(item) != len(list)+1 || !item[:len(list)].Equals(list) {
+		return nil
+	}
+	if port, exists := desired.PortAt(c.child.App, c.child.Object.GroupVersionKind().Kind, item[len(list)]); exists {
+		return &port
 	}
 	return nil
 }
@@ -116,7 +77,7 @@ func (c *conflict) rekey(place fieldpath.Path, item fieldpath.PathElement) (step
 
 // renumber returns the steps that copy the key of the conflicting child's live port into the short fields. The other child
 // keeps its live values, because traffic passes through both.
-func (c *conflict) renumber(port *shortPort, item fieldpath.PathElement) []spec.Step {
+func (c *conflict) renumber(port *desired.SpecPort, item fieldpath.PathElement) []spec.Step {
 	var number int64
 	var protocol corev1.Protocol
 	for _, key := range *item.Key {
@@ -130,14 +91,14 @@ func (c *conflict) renumber(port *shortPort, item fieldpath.PathElement) []spec.
 		if protocol != port.Protocol {
 			return nil
 		}
-		if port.entry < 0 && number == int64(port.Port.Port) {
-			return []spec.Step{{Path: port.field("servicePort")}}
+		if port.IsMain() && number == int64(port.Port.Port) {
+			return []spec.Step{{Path: port.Field("servicePort")}}
 		}
-		return []spec.Step{{Path: port.field("servicePort"), After: number}}
+		return []spec.Step{{Path: port.Field("servicePort"), After: number}}
 	}
-	steps := []spec.Step{{Path: port.field("port"), After: number}}
+	steps := []spec.Step{{Path: port.Field("port"), After: number}}
 	if protocol != port.Protocol {
-		steps = append(steps, spec.Step{Path: port.field("protocol"), After: string(protocol)})
+		steps = append(steps, spec.Step{Path: port.Field("protocol"), After: string(protocol)})
 	}
 	if port.ServicePort == nil {
 		return steps
@@ -146,23 +107,23 @@ func (c *conflict) renumber(port *shortPort, item fieldpath.PathElement) []spec.
 }
 
 // besideService completes the steps that give a container port another key. It returns nil if they would change the live Service.
-func (c *conflict) besideService(port *shortPort, number int64, protocol corev1.Protocol, steps []spec.Step) []spec.Step {
+func (c *conflict) besideService(port *desired.SpecPort, number int64, protocol corev1.Protocol, steps []spec.Step) []spec.Step {
 	app, live := c.child.App, c.livePortOfService(port)
 	liveProtocol, _ := live["protocol"].(string)
 	generatesNumber := port.Name == "" || app.Spec.TargetPortsByNumber
-	isByNumber := generatesNumber && !c.isInPartialService(port.inService("targetPort"))
+	isByNumber := generatesNumber && !c.isInPartialService(port.PathInService("targetPort"))
 	switch {
 	case protocol != port.Protocol && string(protocol) != liveProtocol, isByNumber && live["targetPort"] != number:
 		return nil
-	case port.entry < 0 && app.Spec.ServicePort == nil && live["port"] != number:
-		return append([]spec.Step{{Path: port.field("servicePort"), After: int64(port.Port.Port)}}, steps...)
+	case port.IsMain() && app.Spec.ServicePort == nil && live["port"] != number:
+		return append([]spec.Step{{Path: port.Field("servicePort"), After: int64(port.Port.Port)}}, steps...)
 	}
 	return steps
 }
 
 // livePortOfService returns the live Service's item for a port, also if its key has been changed. It is nil if there is none.
-func (c *conflict) livePortOfService(port *shortPort) map[string]any {
-	live := c.liveIn(appobject.Service, port.inService())
+func (c *conflict) livePortOfService(port *desired.SpecPort) map[string]any {
+	live := c.liveIn(appobject.Service, port.PathInService())
 	if live == nil {
 		live = c.liveIn(appobject.Service, append(servicePortsPath.Copy(), fieldpath.PathElement{Key: fieldpath.KeyByFields("name", *port.ServicePortName)}))
 	}
@@ -188,12 +149,12 @@ func (c *conflict) portEdit() candidate {
 	switch isService := c.child.Object == appobject.Service; {
 	case source.Partial != "" || live == nil:
 	case isService && name == "name":
-		steps = []spec.Step{{Path: port.field("servicePortName"), After: live}}
+		steps = []spec.Step{{Path: port.Field("servicePortName"), After: live}}
 	case isService && name == "targetPort":
 		steps = c.switchTargets()
-	case name == "name" && c.livePortOfService(port)["name"] != live && !c.isInPartialService(port.inService("name")):
+	case name == "name" && c.livePortOfService(port)["name"] != live && !c.isInPartialService(port.PathInService("name")):
 		// Ingresses and monitors refer to the name in the Service, which would otherwise follow.
-		steps = []spec.Step{{Path: port.field("name"), After: live}, {Path: port.field("servicePortName"), After: *port.ServicePortName}}
+		steps = []spec.Step{{Path: port.Field("name"), After: live}, {Path: port.Field("servicePortName"), After: *port.ServicePortName}}
 	}
 	return change(c.application, steps...)
 }
@@ -201,15 +162,15 @@ func (c *conflict) portEdit() candidate {
 // switchTargets returns the step that toggles spec.targetPortsByNumber, if every target that it changes gets its live value.
 func (c *conflict) switchTargets() []spec.Step {
 	isByNumber := c.child.App.Spec.TargetPortsByNumber
-	for _, port := range shortPorts(c.child.App) {
-		if port.ServicePort == nil || c.isInPartialService(port.inService("targetPort")) {
+	for _, port := range desired.SpecPorts(c.child.App) {
+		if port.ServicePort == nil || c.isInPartialService(port.PathInService("targetPort")) {
 			continue
 		}
 		var target any = int64(port.Port.Port)
 		if isByNumber && port.Name != "" {
 			target = port.Name
 		}
-		path := port.inService("targetPort")
+		path := port.PathInService("targetPort")
 		isAffected := port.Name != "" || path.Equals(c.path)
 		if isAffected && target != c.child.LiveAt(path) {
 			return nil

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
@@ -19,7 +20,7 @@ import (
 var pausedPath = fieldpath.MakePathOrDie("spec", "paused")
 
 func nextForPause(s *snapshot.State, do func(why string, args ...string) *Next) *Next {
-	image := printable.Text(revision.ImageOf(s.App, &s.Deployment.Spec.Template))
+	image := printable.Text(desired.ImageOf(s.App, &s.Deployment.Spec.Template))
 	if isPausedBySpec(s) {
 		return do("remove the pause from spec.deployment, and from its file, to resume the rollout of image "+image, "edit", spec.Reference(s.App.Name))
 	}

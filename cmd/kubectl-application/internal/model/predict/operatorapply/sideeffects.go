@@ -11,7 +11,6 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -21,6 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
+	"mycompany.io/application-operator/controllers/decode"
 )
 
 // SideEffects are the harmful results of a reconcile that a diff does not make obvious.
@@ -206,6 +206,5 @@ func typed[T appsv1.Deployment | corev1.Service | policyv1.PodDisruptionBudget](
 	if object == nil {
 		return nil, nil
 	}
-	converted := new(T)
-	return converted, runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, converted)
+	return decode.As[T](object)
 }

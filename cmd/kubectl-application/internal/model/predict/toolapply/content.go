@@ -1,7 +1,6 @@
 package toolapply
 
 import (
-	"encoding/base64"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -11,6 +10,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa/planner"
 )
 
 var dataField, stringDataField = fieldpath.FieldNameElement("data"), fieldpath.FieldNameElement("stringData")
@@ -26,20 +26,9 @@ func isBuiltIn(object *unstructured.Unstructured) bool {
 // AsStored returns a copy of an object in which a Secret's stringData is merged into data, as the API server does.
 func AsStored(object *unstructured.Unstructured) *unstructured.Unstructured {
 	object = object.DeepCopy()
-	texts, hasTexts := object.Object["stringData"].(map[string]any)
-	if !isSecret(object) || !hasTexts {
-		return object
+	if isSecret(object) {
+		planner.EncodeStringData(object.Object)
 	}
-	data, hasData := object.Object["data"].(map[string]any)
-	if !hasData {
-		data = map[string]any{}
-	}
-	for key, content := range texts {
-		text, _ := content.(string)
-		data[key] = base64.StdEncoding.EncodeToString([]byte(text))
-	}
-	object.Object["data"] = data
-	delete(object.Object, "stringData")
 	return object
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
@@ -87,7 +88,7 @@ func (e *HotfixError) Error() string {
 	}
 
 	specImage := printable.Text(p.State.App.Spec.Image)
-	liveImage := printable.Text(revision.ImageOf(p.State.App, &p.State.Deployment.Spec.Template))
+	liveImage := printable.Text(desired.ImageOf(p.State.App, &p.State.Deployment.Spec.Template))
 	if e.previous != nil {
 		_, previous := e.previous.DescribeReleases(e.Redact)
 		fmt.Fprintf(&b, "If release %s is the mistake, return to the previous release, with %s:\n  %s\n",

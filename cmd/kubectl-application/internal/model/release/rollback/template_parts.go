@@ -21,22 +21,7 @@ var emptyDeployment = sync.OnceValue(func() *typed.TypedValue { return appobject
 
 // typeAt returns the type of a Deployment's field. It is empty for an unknown field.
 func typeAt(path fieldpath.Path) smdschema.Atom {
-	schema := emptyDeployment().Schema()
-	atom, _ := schema.Resolve(emptyDeployment().TypeRef())
-	for _, element := range path {
-		var ref smdschema.TypeRef
-		switch {
-		case element.FieldName == nil && atom.List != nil:
-			ref = atom.List.ElementType
-		case element.FieldName != nil && atom.Map != nil:
-			ref = atom.Map.ElementType
-			if declared, exists := atom.Map.FindField(*element.FieldName); exists {
-				ref = declared.Type
-			}
-		}
-		atom, _ = schema.Resolve(ref)
-	}
-	return atom
+	return ownership.TypeIn(emptyDeployment().Schema(), emptyDeployment().TypeRef(), path)
 }
 
 // partsOf returns the fields or list items that any of the values of a Deployment's field has. An atomic value has no

@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -18,7 +18,7 @@ import (
 // judgePause returns the verdict on a paused rollout.
 func judgePause(o observation) Verdict {
 	message := fmt.Sprintf("the rollout of Deployment %s is paused, and resuming it rolls out image %s",
-		o.app.Name, revision.ImageOf(o.app, &o.deployment.Spec.Template))
+		o.app.Name, desired.ImageOf(o.app, &o.deployment.Spec.Template))
 	return Verdict{Outcome: Failed, Message: message, Next: nextForPause(o), isPaused: true}
 }
 
@@ -52,7 +52,7 @@ func (t *Tracker) awaitResume(v Verdict, o observation) Verdict {
 	t.lastProgress = lastProgress{}
 	names := cmp.Or(words.Managers(managers), "an unknown manager")
 	message := fmt.Sprintf("Deployment %s is paused by %s: waiting until it is resumed, which rolls out image %s",
-		o.app.Name, names, revision.ImageOf(o.app, &o.deployment.Spec.Template))
+		o.app.Name, names, desired.ImageOf(o.app, &o.deployment.Spec.Template))
 	return Verdict{Message: message, Next: nextForPause(o)}
 }
 
