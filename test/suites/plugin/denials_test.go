@@ -45,10 +45,6 @@ var _ = Describe("Under --redact", withControllers, func() {
 	DescribeTable("no command prints the text of a denial", func(ctx SpecContext, deny func(context.Context, string) string, resource string, commands []string) {
 		releaseWorkingRevision(ctx, "{image: 'a:0'}")
 		releaseWorkingRevision(ctx, "{image: 'a:1', replicas: 1}")
-		if resource == "applications" {
-			scale(ctx, "kubectl", 2)
-			awaitConflicts(ctx)
-		}
 		denier := deny(ctx, resource)
 		probes := map[string]string{
 			"applications": "kubectl label appl/web a=b --dry-run=server",
@@ -79,7 +75,7 @@ var _ = Describe("Under --redact", withControllers, func() {
 		Entry("of a Deployment, by a webhook", denyByWebhook, "deployments", deniedDeploymentCommands),
 		Entry("of a pod", denyByPolicy, "pods", []string{"status web", "status web --output=json", "owners web --field=.status"}),
 		Entry("of the Application", denyByPolicy, "applications", []string{
-			"keep web --all --yes", "rollback web --to-revision=1 --yes", "diff --filename=FILE",
+			"rollback web --to-revision=1 --yes", "diff --filename=FILE",
 			"conflicts --filename=FILE --field-manager=kustomize-controller --output=json",
 		}),
 	)

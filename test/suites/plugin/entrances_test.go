@@ -258,13 +258,13 @@ var _ = Describe("A load balancer that waits for a release", withControllers, fu
 		releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
 		awaitHistory(ctx)
-		Expect(plugin(ctx, "keep", "web", "--dry-run=client").stderr).NotTo(ContainSubstring("for the release"), "nothing waits yet")
+		Expect(plugin(ctx, "keep", "web", "--all", "--dry-run=client").stderr).NotTo(ContainSubstring("for the release"), "nothing waits yet")
 
 		applySpec(ctx, "{image: 'a:2', port: 8080, expose: LoadBalancer}")
 		Expect(plugin(ctx, append(strings.Fields(command), "web", "--dry-run=client")...).stderr).To(
 			MatchRegexp(`ew settings of Service web(?s:.*)whole\s+previous\s+manifest`))
 	},
-		Entry("by keep", "keep"),
+		Entry("by keep", "keep --all"),
 		Entry("by rollback", "rollback --to-revision=1"),
 	)
 })
