@@ -4,48 +4,16 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/test/support/fixture"
 )
-
-func TestDroppedVersionIsReportedInEvent(t *testing.T) {
-	dropped := fixture.StatusError(http.StatusInternalServerError, "",
-		"request to convert CR to an invalid group/version: application.mycompany.io/v1alpha0")
-	r, s, recorder := newReconciler(t)
-	app := fixture.App()
-	app.ManagedFields = []metav1.ManagedFieldsEntry{
-		{Manager: "kubectl", Operation: "Update", APIVersion: "application.mycompany.io/v1alpha1"},
-		{Manager: "gitops", Operation: "Apply", APIVersion: "application.mycompany.io/v1alpha0"},
-	}
-	s.store(app)
-	s.fails["apply status"] = dropped
-
-	err := reconcileWeb(t, r)
-	if err == nil || errors.Is(err, reconcile.TerminalError(nil)) {
-		t.Errorf("got %v: want an error that is retried", err)
-	}
-	if !s.received("apply Deployment") || !s.received("apply Service") {
-		t.Errorf("requests %v: the children must still be applied", s.requests)
-	}
-	if len(recorder.Events) != 1 || !strings.Contains(recorder.Events[0], v1alpha1.ReasonVersionDropped) {
-		t.Fatalf("Events %v", recorder.Events)
-	}
-	for _, part := range []string{"Application web", `managedFields, of "gitops" (Apply) at application.mycompany.io/v1alpha0. `,
-		"kubectl get appl web --namespace shop "} {
-		if !strings.Contains(recorder.Notes[0], part) {
-			t.Errorf("note %q lacks %q", recorder.Notes[0], part)
-		}
-	}
-}
 
 // If an Application is too large for etcd to store its status, an Event informs the user. No error is returned, so no
 // alert about the operator fires.

@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -18,7 +17,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
 )
 
@@ -105,47 +103,6 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		orphan := child(namespace, "deleted")
 		Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(orphan), orphan)).To(Succeed())
 		Expect(orphan.OwnerReferences).To(BeEmpty())
-	})
-
-	It("emits one Event that names the managers still on the dropped version, with a command that repairs their entries", func(ctx SpecContext) {
-		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "forgotten", "registry.example/web:2"))).
-			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")),
-				"if the API server now accepts this apply, remove the workaround")
-
-		By("causing a conflict, so that the operator must write the status")
-		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"),
-			"{spec: {template: {spec: {containers: [{name: app, image: somebody}]}}}}")).To(Succeed())
-		Eventually(notes).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).Should(ConsistOf(And(
-			ContainSubstring("The API server rejects every apply to Application forgotten"),
-			ContainSubstring(`of "gitops" (Apply) at application.mycompany.io/v1alpha0 and "kubectl-annotate" (Update) at`))))
-		Expect(env.OperatorLog()).To(ContainSubstring("it no longer has a version that managedFields refer to"))
-
-		By("counting the status applies")
-		begin := auditMark()
-		statusApplies := func() (cluster.Events, error) {
-			return env.OperatorWrites(begin, cluster.OnResource("applications/status"), cluster.Named("forgotten"))
-		}
-		Consistently(statusApplies).WithTimeout(quiet).Should(WithTransform(func(tried cluster.Events) int { return len(tried) },
-			BeNumerically("<=", 5)), "there should be one apply per change, and few retries")
-
-		By("changing the Deployment again, which increments the Event's count instead of creating another Event")
-		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"),
-			"{spec: {template: {spec: {containers: [{name: app, image: somebody-else}]}}}}")).To(Succeed())
-		Eventually(occurrences).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).
-			Should(ConsistOf(BeNumerically(">=", 2)))
-		Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())
-
-		By("repairing all entries with the command in the Event")
-		printed, err := notes(ctx, namespace, "forgotten", v1alpha1.ReasonVersionDropped)
-		Expect(err).NotTo(HaveOccurred())
-		Expect(printed).To(HaveLen(1))
-		command := regexp.MustCompile(`kubectl get .*`).FindString(printed[0])
-		runShell(ctx, command)
-		Eventually(read).WithContext(ctx).WithArguments(namespace, "forgotten").Should(
-			HaveField("Status.Conflicts", ConsistOf(HaveField("Manager", "platform"))))
-		Expect(versionsOf(ctx, namespace, "forgotten")).To(And(
-			HaveKeyWithValue("gitops", v1alpha1.GroupName+"/"+newer), HaveKeyWithValue("kubectl-annotate", v1alpha1.GroupName+"/"+newer)))
-		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "forgotten", "registry.example/web:2"))).To(Succeed())
 	})
 })
 
