@@ -11,7 +11,3 @@ image:
   # If only the repository is set, the tag is the chart's appVersion, if it has one.
   tag: ""
   digest: ""
-
-# In a chart that still has its old manifests, the file in templates that renders the Deployment while "application" is empty.
-# Without it, an upgrade with an empty "application" fails, because it would delete the workload.
-applicationFallback: ""

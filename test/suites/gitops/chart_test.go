@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -134,19 +133,19 @@ func (j *journey) upgradeWith(c *chart.Chart, values common.Values, flags func(*
 	return err
 }
 
-// adoptAsValues adopts the release, and converts the Application to a values file with the manual's command.
+// adoptAsValues adopts the release, and converts the Application to a values file.
 func (j *journey) adoptAsValues() string {
 	j.Expect(j.adopt("--field-manager=helm")).To(And(ContainSubstring("deploy/samples/chart"), ContainSubstring("Adopt every release")))
 	j.Expect(j.application).NotTo(ContainSubstring("namespace:"))
-	manual, err := os.ReadFile(exampleChart + "/../../docs/reference/move-discouraged.md")
-	j.Expect(err).NotTo(HaveOccurred())
-	script := regexp.MustCompile(`sed -n '(.*)'`).FindSubmatch(manual)
-	j.Expect(script).To(HaveLen(2))
-	sed := exec.CommandContext(j.t.Context(), "sed", "-n", string(script[1]))
-	sed.Stdin = strings.NewReader(j.application)
-	values, err := sed.Output()
-	j.Expect(err).NotTo(HaveOccurred())
-	return string(values)
+	_, spec, _ := strings.Cut(j.application, "\nspec:")
+	return "applicationName: web\napplication:" + spec
+}
+
+// copiedTemplate returns the example chart's template as v0.1.0-alpha.28 had it. Users have copied it into their charts.
+func copiedTemplate(g *WithT) string {
+	template, err := os.ReadFile("testdata/copied-template.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	return string(template)
 }
 
 func (j *journey) expectImage(image string) {
@@ -157,7 +156,7 @@ func (j *journey) expectImage(image string) {
 
 func adoptTwoReleases(one *journey) {
 	two := one.inNewNamespace("staging")
-	template := string(loadExample(one.WithT).Templates[0].Data)
+	template := copiedTemplate(one.WithT)
 	const fallback = "applicationFallback=0.yaml"
 	both := func() *chart.Chart {
 		return one.teamChart(fallback, "{{ if not .Values.application }}"+oldManifests+"{{ end }}", template)
@@ -276,7 +275,7 @@ func upgradeWithoutReadingApplications(j *journey) {
 	j.release.config.RESTClientGetter = restricted // for the template's lookups
 	j.release.config.Capabilities = nil
 
-	template := string(loadExample(j.WithT).Templates[0].Data)
+	template := copiedTemplate(j.WithT)
 	j.Eventually(func() error {
 		return j.upgradeTo(j.teamChart("applicationFallback=0.yaml", oldManifests, template), "", "image.tag=2")
 	}).Should(Succeed())
@@ -285,7 +284,7 @@ func upgradeWithoutReadingApplications(j *journey) {
 
 func liveWithAnAdoptedChart(j *journey) {
 	j.release.config.Capabilities = nil // the template asks for the cluster's kinds
-	template := string(loadExample(j.WithT).Templates[0].Data)
+	template := copiedTemplate(j.WithT)
 	both := func() *chart.Chart {
 		return j.teamChart("applicationFallback=0.yaml", "{{ if not .Values.application }}"+oldManifests+"{{ end }}", template)
 	}

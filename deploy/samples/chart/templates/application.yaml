@@ -77,30 +77,5 @@ metadata:
 spec:
   {{- toYaml $spec | nindent 2 }}
 {{- else if .Release.IsUpgrade }}
-  {{- $fallback := "" }}
-  {{- with .Values.applicationFallback }}
-    {{- $fallback = include (print $.Template.BasePath "/" .) $ }}
-  {{- end }}
-  {{- if not (contains "Deployment" $fallback) }}
-    {{- fail "The value application is empty, so this upgrade would remove the workload. Adopt this release and pass its values, or name the template of its Deployment in applicationFallback." }}
-  {{- end }}
-
-  {{- /* Helm now deletes this release's Application, and the garbage collector its children, even if the old manifests are back. */}}
-  {{- if .Capabilities.APIVersions.Has "application.mycompany.io/v1alpha1/Application" }}
-    {{- range regexSplit "(?m)^---" $fallback -1 }}
-      {{- $manifest := fromYaml . }}
-      {{- if eq (toString $manifest.kind) "Deployment" }}
-        {{- /* A release that is not adopted needs no permission to read Applications. */}}
-        {{- $name := toString $manifest.metadata.name }}
-        {{- $live := dict }}
-        {{- if dig "metadata" "ownerReferences" list (lookup "apps/v1" "Deployment" $.Release.Namespace $name) }}
-          {{- $live = lookup "application.mycompany.io/v1alpha1" "Application" $.Release.Namespace $name }}
-        {{- end }}
-        {{- $isReleased := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $live) $.Release.Name }}
-        {{- if and $isReleased (ne (dig "spec" "deletionPolicy" "" $live) "Orphan") }}
-          {{- fail (printf "The value application is empty, so this upgrade would delete Application %s with its pods. Pass this release's values. To go back to the old manifests, first upgrade with those values and --set application.deletionPolicy=Orphan, and then without them and, if the release is server-side, with --force-conflicts." $live.metadata.name) }}
-        {{- end }}
-      {{- end }}
-    {{- end }}
-  {{- end }}
+  {{- fail "The value application is empty, so this upgrade would remove the workload. Pass this release's values." }}
 {{- end }}

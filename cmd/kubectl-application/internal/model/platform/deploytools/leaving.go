@@ -21,7 +21,7 @@ const (
 		"The upgrade of a release that is not adopted would delete its objects."
 	useExampleChart = `Replace their manifests with the template of the operator's example chart, deploy/samples/chart, and pass the printed spec ` +
 		`as the value "application". That suits one Deployment, and only the values under "application" and "image" have an effect. ` +
-		`The chart's README has the commands.`
+		`Set the value "applicationName" to the Application's name.`
 	replaceInOneCommit = "Replace their manifests with the Application, in one commit. Until then, a sync can restore the values of the old manifests. " +
 		"If kustomize builds them, commit the converted base, and not the printed Application, as in " + kustomize.Page + "."
 	changeNothingYet = "That upgrade must render exactly the printed spec, with the running image tag. Make changes in the next one, " +
