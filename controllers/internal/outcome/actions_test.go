@@ -2,11 +2,9 @@ package outcome
 
 import (
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -15,7 +13,7 @@ import (
 
 // The metrics would count a reason that is missing from ConditionReasons as "other".
 func TestConditionReasonsAreComplete(t *testing.T) {
-	reasons := constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason")
+	reasons := fixture.Constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason")
 	if len(reasons) < 15 {
 		t.Fatalf("only %v", reasons)
 	}
@@ -31,10 +29,10 @@ func TestConditionReasonsAreComplete(t *testing.T) {
 // Other packages use the constants for outcomes, reasons and log keys, and do not repeat them as string literals.
 func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 	words := map[string]bool{}
-	for _, word := range constants(t, "actions.go", "") {
+	for _, word := range fixture.Constants(t, "actions.go", "") {
 		words[strconv.Quote(word)] = true
 	}
-	for _, word := range constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason") {
+	for _, word := range fixture.Constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason") {
 		words[strconv.Quote(word)] = true
 	}
 	delete(words, `"status"`)                   // also a subresource and a field
@@ -50,32 +48,4 @@ func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 			return true
 		})
 	}
-}
-
-// constants returns the values of the string constants in a file whose names begin with prefix.
-func constants(t *testing.T, path, prefix string) []string {
-	t.Helper()
-	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var values []string
-	ast.Inspect(file, func(node ast.Node) bool {
-		spec, ok := node.(*ast.ValueSpec)
-		if !ok || !strings.HasPrefix(spec.Names[0].Name, prefix) || len(spec.Values) != 1 {
-			return true
-		}
-		if literal, ok := spec.Values[0].(*ast.BasicLit); ok && literal.Kind == token.STRING {
-			value, err := strconv.Unquote(literal.Value)
-			if err != nil {
-				t.Fatal(err)
-			}
-			values = append(values, value)
-		}
-		return true
-	})
-	if len(values) == 0 {
-		t.Fatalf("%s has no constants %s…", path, prefix)
-	}
-	return values
 }
