@@ -3,9 +3,6 @@ package upgrade
 import (
 	"context"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -62,9 +59,6 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		for _, name := range []string{"moved", "forgotten", "deleted"} {
 			Eventually(applyAtVersion).WithContext(ctx).WithArguments(older, name, "registry.example/web:1").Should(Succeed())
 		}
-		_, err = env.Kubectl(ctx, "annotate", "--namespace="+namespace,
-			fmt.Sprintf("%s.%s.%s/forgotten", v1alpha1.Resource, older, v1alpha1.GroupName), "note=mine")
-		Expect(err).NotTo(HaveOccurred())
 	})
 
 	It("keeps applying, because it has already moved its managedFields entries to the new version", func(ctx SpecContext) {
@@ -106,17 +100,6 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 	})
 })
 
-// runShell runs a shell command line with the administrator's kubeconfig.
-func runShell(ctx context.Context, line string) {
-	GinkgoHelper()
-	kubectl, err := env.KubectlCommand(ctx)
-	Expect(err).NotTo(HaveOccurred())
-	shell := exec.CommandContext(ctx, "sh", "-ec", line)
-	shell.Env = slices.Concat(kubectl.Env, []string{"PATH=" + filepath.Dir(kubectl.Path) + ":" + os.Getenv("PATH")})
-	printed, err := shell.CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), "%s: %s", line, printed)
-}
-
 func manifest(version, name, image string) string {
 	return fmt.Sprintf("{apiVersion: %s/%s, kind: %s, metadata: {name: %s}, spec: {image: %q, replicas: 1, deletionPolicy: Orphan}}",
 		v1alpha1.GroupName, version, v1alpha1.Kind, name, image)
@@ -155,20 +138,6 @@ func notes(ctx context.Context, namespace, name, reason string) ([]string, error
 		notes = append(notes, events[i].Note)
 	}
 	return notes, err
-}
-
-// occurrences returns the series count of each of an Application's Events that has the given reason.
-func occurrences(ctx context.Context, namespace, name, reason string) ([]int, error) {
-	events, err := eventsAbout(ctx, namespace, name, reason)
-	var counts []int
-	for i := range events {
-		count := 1
-		if events[i].Series != nil {
-			count = int(events[i].Series.Count)
-		}
-		counts = append(counts, count)
-	}
-	return counts, err
 }
 
 func eventsAbout(ctx context.Context, namespace, name, reason string) ([]eventsv1.Event, error) {
