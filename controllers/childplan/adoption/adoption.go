@@ -71,6 +71,16 @@ func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	return labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue && !looksOrphaned
 }
 
+// RestoreLabel is on each object that Velero has restored.
+const RestoreLabel = "velero.io/restore-name"
+
+// MayBeDetached reports whether an object has lost its owner without any sign of a restore: Velero has not written it, and the
+// Application still has its Deployment. The user may have removed that owner to keep the object, and an adoption would undo that.
+func MayBeDetached(live ownership.Object, app *v1alpha1.Application) bool {
+	_, isRestored := live.GetLabels()[RestoreLabel]
+	return LooksRestored(live, app) && !isRestored && app.Status.DeploymentStatus != nil && asDeployment(live) == nil
+}
+
 // maxFinalizerText bounds the names of an object's finalizers in a verdict, in bytes.
 const maxFinalizerText = 512
 
@@ -110,6 +120,9 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 			owner.Kind, owner.Name, rename)
 	case objection != "" && !hasUsableSelector(asDeployment(live)):
 		return leave(foreign+" It cannot be adopted: %s. To go on, %s", objection, rename)
+	case MayBeDetached(live, app):
+		return leave(foreign+" It has the operator's labels but no owner. If you have detached it, remove its field from the spec. "+
+			"If the Application should own it, annotate it with %s=%s", v1alpha1.AnnotationAdopt, app.Name)
 	case objection == "" && LooksRestored(live, app):
 		return leave(foreign+" It looks restored from a backup, because it has the operator's labels but no owner: "+
 			"run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",

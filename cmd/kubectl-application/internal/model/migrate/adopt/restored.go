@@ -50,7 +50,7 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *snapshot.State, isName
 			if adoption.Consents(child.Live, s.App) {
 				r.Steps = append(r.Steps, "finish the adoption of "+child.Reference())
 			}
-		case !isNamed && !adoption.LooksRestored(child.Live, s.App) && !adoption.Consents(child.Live, s.App):
+		case !isNamed && !looksRestored(child) && !adoption.Consents(child.Live, s.App):
 			return nil, fmt.Errorf("%s does not look restored: check it, and then name the Application to adopt it", child.Reference())
 		default:
 			if err := r.add(child); err != nil {
@@ -61,11 +61,15 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *snapshot.State, isName
 	if s.Deployment == nil {
 		return r, r.checkMissingDeployment(ctx, c, s)
 	}
-	if _, hasLabel := s.App.Labels[childplan.RestoreLabel]; hasLabel && len(r.Steps) > 0 {
+	if _, hasLabel := s.App.Labels[adoption.RestoreLabel]; hasLabel && len(r.Steps) > 0 {
 		r.EndsWait = true
-		r.Steps = append(r.Steps, "remove the label "+childplan.RestoreLabel+" from the Application")
+		r.Steps = append(r.Steps, "remove the label "+adoption.RestoreLabel+" from the Application")
 	}
 	return r, nil
+}
+
+func looksRestored(child *children.Child) bool {
+	return adoption.LooksRestored(child.Live, child.App) && !adoption.MayBeDetached(child.Live, child.App)
 }
 
 // checkMissingDeployment fails if other children would be adopted although the Deployment may still be restored.
