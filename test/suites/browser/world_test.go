@@ -50,6 +50,7 @@ func newWorld(t *testing.T) *world {
 			t.Error(err)
 		}
 	})
+	w.kubectl(t, "create", "namespace", namespace)
 	w.kubectl(t, "apply", "--server-side", "--kustomize", "../../../deploy/samples")
 	w.apply(t, "payments", "{image: '"+firstImage+"'}")
 	for _, command := range []string{

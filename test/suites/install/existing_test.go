@@ -40,6 +40,18 @@ func existingObjectSpecs(s *site) {
 		Expect(settings.Labels).To(HaveKey("app.kubernetes.io/part-of"))
 	})
 
+	It("keeps its labels if it is the namespace of the samples", func(ctx SpecContext) {
+		applyClientSide(ctx, "{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {team: sales}}}")
+		Expect(s.run(ctx, "kubectl apply --server-side -k deploy/crd && kubectl wait --for=condition=Established crd --all")).To(Succeed())
+		for _, mode := range []string{"--server-side=false", "--server-side"} {
+			Expect(s.run(ctx, "kubectl apply -k deploy/samples "+mode)).To(Succeed())
+		}
+		namespace := &corev1.Namespace{}
+		Expect(s.Client.Get(ctx, client.ObjectKey{Name: "shop"}, namespace)).To(Succeed())
+		Expect(namespace.Labels).To(HaveKey("team"))
+		Expect(s.run(ctx, "kubectl delete -k deploy/samples")).To(Succeed())
+	})
+
 	It("keeps its labels if it is the namespace that the operator is installed into", func(ctx SpecContext) {
 		applyClientSide(ctx, "{apiVersion: v1, kind: Namespace, metadata: {name: "+harness.OperatorNamespace+", labels: {team: platform}}}")
 		Expect(s.run(ctx, "kubectl apply --server-side -k "+documented("kind: Namespace"))).To(Succeed())

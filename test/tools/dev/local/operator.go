@@ -72,8 +72,7 @@ func (i *installation) applySamples(ctx context.Context, t *terminal) error {
 	if err := createNamespace(ctx, t.cluster, sampleNamespace); err != nil {
 		return fmt.Errorf("create namespace %s: %w", sampleNamespace, err)
 	}
-	const withoutNamespace = "--selector=!" + corev1.LabelMetadataName
-	_, err := t.kubectl(ctx, "apply", "--server-side", "--kustomize", i.samples(), withoutNamespace)
+	_, err := t.kubectl(ctx, "apply", "--server-side", "--kustomize", i.samples())
 	if err == nil {
 		return nil
 	}

@@ -166,6 +166,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	})
 	operator, err := c.StartProcess(cluster.ProcessOptions{Name: binaryName, Path: path, Args: args, Output: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(c.Kubectl(ctx, "create", "namespace", "shop")).Error().NotTo(HaveOccurred())
 	g.Expect(c.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join(root, "deploy", "samples"))).Error().NotTo(HaveOccurred())
 	g.Expect(c.Kubectl(ctx, "wait", "appl", "--all", "--namespace=shop", "--for=condition=Ready", "--timeout="+harness.Timeout.String())).
 		Error().NotTo(HaveOccurred())
