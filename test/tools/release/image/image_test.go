@@ -82,8 +82,14 @@ func TestArchiveIsStaticAndReproducible(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 	}
 	g.Expect(bytes.Equal(archives[0], archives[1])).To(BeTrue(), "two builds differ")
-	// By default, the image has the name that the manifests use.
-	image, err := tarball.ImageFromPath(path, new(name.MustParseReference(placeholder+":v0.1.0").(name.Tag)))
+	// By default, the image has the repository that the manifests use, and a tag that names the commit.
+	tag := "v0.1.0"
+	if commit, err := exec.CommandContext(t.Context(), "git", "rev-parse", "HEAD").Output(); err == nil {
+		tag = "v0.0.0-g" + string(commit[:12])
+	}
+	g.Expect(tarball.LoadManifest(func() (io.ReadCloser, error) { return os.Open(path) })).
+		To(ConsistOf(HaveField("RepoTags", ConsistOf(HavePrefix(placeholder+":"+tag)))))
+	image, err := tarball.ImageFromPath(path, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	binary, err := elf.NewFile(bytes.NewReader(unpack(t, image)))
 	g.Expect(err).NotTo(HaveOccurred())
