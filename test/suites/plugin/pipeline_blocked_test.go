@@ -13,7 +13,7 @@ import (
 
 var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 	const running = "{image: 'a:1', replicas: 1, port: 8080, expose: ClusterIP}"
-	release := strings.Replace(running, "a:1", "a:2", 1)
+	const release = "{image: 'a:2', replicas: 1, port: 8080, expose: ClusterIP}"
 	annotate := func(key string) func(context.Context) {
 		return func(ctx context.Context) { mustKubectl(ctx, "annotate", "appl/web", key+"=shop") }
 	}
