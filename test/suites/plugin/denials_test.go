@@ -85,3 +85,13 @@ var deniedDeploymentCommands = []string{
 	"status web", "status --output=wide", "status --output=yaml", "diff web", "diff --filename=FILE",
 	"owners web --object=application --field=.status",
 }
+
+var _ = It("Under --redact, a batch of take prints no text of a denial", withControllers, func(ctx SpecContext) {
+	releaseWorkingRevision(ctx, "{image: 'a:1', replicas: 1}")
+	scale(ctx, "kubectl", 2)
+	awaitConflicts(ctx)
+	denier := denyByWebhook(ctx, "deployments")
+	Eventually(ctx, func() string { return tryHere(ctx, "kubectl label deployment/web a=b --dry-run=server").stderr }).Should(ContainSubstring("hunter2"))
+	r := plugin(ctx, "take", "--all-applications", "--all", "--yes", "--redact")
+	Expect(r.stdout + r.stderr).To(And(ContainSubstring(denier), Not(ContainSubstring("hunter2"))))
+})

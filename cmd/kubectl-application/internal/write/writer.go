@@ -10,6 +10,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 )
 
 // Writer changes a cluster for one run of a command.
@@ -109,7 +110,7 @@ func (w *Writer) RunBatch(ctx context.Context, jobs []*Job, done, changed string
 	progress := func(label string, job *Job) {
 		result := done
 		if job.Err != nil {
-			result = "failed: " + job.Err.Error()
+			result = w.failure(job.Err)
 		}
 		w.Println(label + " " + job.Name + ": " + result)
 	}
@@ -136,4 +137,12 @@ func (w *Writer) Println(line string) { w.factory.Screen().UnwrappedInPipe().Tex
 
 func (w *Writer) warn(format string, args ...any) {
 	w.factory.ErrScreen().Warnf(format, args...)
+}
+
+// failure describes a failed job on the standard output.
+func (w *Writer) failure(err error) string {
+	if w.factory.HidesDenials() {
+		return "failed: " + redact.Denial(err.Error())
+	}
+	return "failed: " + err.Error()
 }

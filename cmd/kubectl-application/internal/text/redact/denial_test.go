@@ -16,6 +16,7 @@ func TestDenialKeepsOnlyTheNameOfThePolicy(t *testing.T) {
 		{"a wrapped message", "by admission\n  webhook \"a\":\n  pw\n", "by admission\n  webhook \"a\": ***\n"},
 		{"a quoted message", `"by admission webhook \"a\": pw"`, `"by admission webhook \"a\": ***`},
 		{"a text that names another webhook", `by admission webhook "a": pw admission webhook "b": pw`, `by admission webhook "a": ***`},
+		{"a hidden error before another", "admission webhook \"a\": ***\nadmission webhook \"b\": pw", "admission webhook \"a\": ***\nadmission webhook \"b\": ***"},
 		{"a webhook that is down", `failed calling webhook "a": no endpoints`, `failed calling webhook "a": no endpoints`},
 		{"a missing permission", `"web" is forbidden: User "a" cannot patch`, `"web" is forbidden: User "a" cannot patch`},
 	} {
