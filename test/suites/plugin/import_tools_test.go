@@ -270,6 +270,11 @@ var _ = Describe("An import beside another tool", func() {
 		Entry("of Pulumi", "pulumi-kubernetes-5c1d2a7e"),
 	)
 
+	It("adopts a Deployment of which Terraform has written only an annotation", func(ctx SpecContext) {
+		givenWrites(ctx, "", merges("Terraform", "{metadata: {annotations: {team: shop}}}"))
+		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes"), 2, 3)
+	})
+
 	It("warns of Pulumi if the Application exists before the adoption", func(ctx SpecContext) {
 		givenWrites(ctx, "pulumi-kubernetes")
 		givenHandled(ctx, "{image: 'registry.example/web:1', selector: {matchLabels: {app: web}}}")

@@ -143,6 +143,18 @@ func TestCommentsOfOtherToolsStayWithTheirValues(t *testing.T) {
 			[]string{"- name: web", "  image: shop:1", "  args:", "  - |", "    # text", "    more", "  " + renovate, "  - --theme=2.1.0"},
 			"    more\n  " + renovate + "\n  - --theme=2.1.0\n",
 		},
+		"after a value with a space": {
+			[]string{"- name: web", "  image: shop:1", "  env:", "  - name: A", "    value: -Dv=1.4.0 -Xmx1g # x-release-please-version"},
+			"value: -Dv=1.4.0 -Xmx1g # x-release-please-version\n",
+		},
+		"around a list on one line": {
+			[]string{"- name: web", "  image: shop:1", "  " + renovate, "  args: [--theme=2.1.0] # pinned"},
+			renovate + "\n  - --theme=2.1.0 # pinned\n",
+		},
+		"a block that ends after a value": {
+			[]string{"- name: web", "  # x-release-please-start-version", "  image: shop:1.0.0 # x-release-please-end", "  workingDir: /2.0.0"},
+			"\n  image: shop:1.0.0 # x-release-please-version\n",
+		},
 		"a block of release-please": {
 			[]string{"- name: web", "  # x-release-please-start-version", "  image: shop:1.0.0", "  # x-release-please-end", "  workingDir: /2.0.0"},
 			"\n  image: shop:1.0.0 # x-release-please-version\n",
