@@ -121,7 +121,7 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	case objection != "" && !hasUsableSelector(asDeployment(live)):
 		return leave(foreign+" It cannot be adopted: %s. To go on, %s", objection, rename)
 	case MayBeDetached(live, app):
-		return leave(foreign+" It has the operator's labels but no owner. If you have detached it, remove its field from the spec. "+
+		return leave(foreign+" It has the operator's labels but no owner. If you have detached it, continue with those steps. "+
 			"If the Application should own it, annotate it with %s=%s", v1alpha1.AnnotationAdopt, app.Name)
 	case objection == "" && LooksRestored(live, app):
 		return leave(foreign+" It looks restored from a backup, because it has the operator's labels but no owner: "+

@@ -200,6 +200,15 @@ func switchToExampleChart(j *journey) {
 	j.expectSameObjects()
 	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "image.tag=1.10")).To(Succeed())
 	j.expectImage("shop:1.10")
+
+	j.t.Log("uninstalling and installing")
+	j.Expect(j.release.uninstall()).To(Succeed())
+	j.Eventually(func() []string { return j.uids("appl") }).Should(BeEmpty())
+	same := valuesOf(j.WithT, values, "image.tag=1.10")
+	j.followRemedy(j.installWith(loadExample(j.WithT), same, false), "import web --adopt")
+	j.Expect(j.installWith(loadExample(j.WithT), same, true)).To(Succeed())
+	j.Expect(j.upgradeTo(loadExample(j.WithT), values, "image.tag=2")).To(Succeed())
+	j.expectImage("shop:2")
 }
 
 // followRemedy expects Helm to have failed with a command of the plugin, and runs that command.

@@ -1,11 +1,14 @@
 package verdict
 
 import (
+	"os"
+	"regexp"
 	"slices"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/test/support/fixture"
@@ -21,6 +24,21 @@ func TestReadyIsUnknownIfSyncedIsUnknown(t *testing.T) {
 	}
 	if got := ready(isFalse("Why"), rollout).Status; got != metav1.ConditionFalse {
 		t.Errorf("got Ready=%s for Synced=False, want False", got)
+	}
+}
+
+func TestEachReasonOfAChildHasARank(t *testing.T) {
+	ofApplication := []string{v1alpha1.ReasonSynced, v1alpha1.ReasonStatusContested}
+	for _, path := range []string{"synced.go", "../../outcome/failure.go"} {
+		source, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range regexp.MustCompile(`v1alpha1\.Reason(\w+)`).FindAllSubmatch(source, -1) {
+			if reason := string(match[1]); !slices.Contains(bySeverity, reason) && !slices.Contains(ofApplication, reason) {
+				t.Errorf("%s uses the reason %s, which bySeverity lacks", path, reason)
+			}
+		}
 	}
 }
 

@@ -10,8 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// The messages in this file are those of the operator, copied as text. The plugin is upgraded first, so if you reword one, keep its
-// former wording here until the next release.
+// The messages in this file are those of the operator, copied as text. If you reword one, reword it here too.
 
 func TestZeroReplicasAreRecognizedInTheOperatorsMessage(t *testing.T) {
 	for _, c := range []struct {
