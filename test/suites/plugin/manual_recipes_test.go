@@ -65,7 +65,7 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 		r.run(ctx, "cp app.yaml previous.yaml")
 		kubectlInNamespace(ctx, kubectlInNamespace(ctx, "", "get", "appl/web", "--output=yaml"), "replace", "--filename=-")
 		r.edit("spec: {env: null}")
-		scripts, err := manual.Scripts("deploy/docs/troubleshooting.md", "## kubectl apply fails on `resourceVersion`")
+		scripts, err := manual.Scripts("deploy/docs/ownership.md", "## kubectl apply fails on `resourceVersion`")
 		Expect(err).NotTo(HaveOccurred())
 		r.run(ctx, scripts[0])
 		r.release(ctx, "spec: {image: 'shop:1.1'}")
