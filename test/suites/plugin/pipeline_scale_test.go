@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -79,6 +80,21 @@ var _ = Describe("Beside kubectl scale, the pipeline", withControllers, func() {
 			running.Wait()
 		})
 	}
+
+	It("does not pass a blocked count for the sake of an earlier rollout", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'a:1', replicas: 1}")
+		releaseRevision(ctx, "{image: '"+unpullableImage+"', replicas: 1}")
+		applied := time.Now().Unix()
+		scale(ctx, "kubectl", 2)
+		awaitConflicts(ctx)
+		Eventually(func() int64 { return time.Now().Unix() }).Should(BeNumerically(">", applied), "managedFields have whole seconds")
+
+		applySpec(ctx, "{image: '"+unpullableImage+"', replicas: 3}")
+		r := plugin(ctx, "wait", "web", "--rollback-on-failure", "--timeout=5s")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(ContainSubstring("FieldConflict"))
+		Expect(r.stdout).NotTo(ContainSubstring("was rolled back"))
+	})
 })
 
 func (r scaledRelease) play(ctx context.Context) {

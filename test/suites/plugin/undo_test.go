@@ -305,7 +305,8 @@ var _ = Describe("While a release is undone,", withControllers, func() {
 		By("asking for the undone revision, and following the refusal")
 		refused := plugin(ctx, "rollback", "web", "--to-revision=2", "--yes")
 		Expect(refused.code).To(Equal(1))
-		Expect(refused.stderr).To(ContainSubstring("podAnnotations"))
+		Expect(refused.stderr).To(ContainSubstring("kubectl application status web"))
+		Expect(plugin(ctx, "status", "web").stdout).To(ContainSubstring("podAnnotations"))
 		applySpec(ctx, withFields(badArguments, "podAnnotations: {attempt: '2'}"))
 		expectPods(ctx, isSynced, "a:1 --bad")
 

@@ -41,7 +41,7 @@ type Kept struct {
 	checks int
 	// endsAll is set if the last accepted edit leaves its child without any conflict, which spares another plan.
 	endsAll bool
-	all    []*children.Child
+	all     []*children.Child
 }
 
 // Unresolved identifies a conflicting field that FindEdit could not resolve.
