@@ -26,6 +26,8 @@ import (
 type delayedRepairs struct {
 	// explained has, for each field of the spec, the last live value that needed no repair.
 	explained map[string]valueDigest
+	// undone are the parts that an undo has removed. If a later release has them too, their return counts as a repair.
+	undone []fieldpath.Path
 }
 
 // valueDigest stands for a value, so that the memory does not grow with the size of a child.
@@ -38,6 +40,9 @@ func digestOfValue(value any, _ bool) valueDigest {
 
 // observe records the values of a planned child. last is the state of the previous reconcile.
 func (d *delayedRepairs) observe(result *outcome.Result, last syncState) {
+	if len(result.Undone) > 0 || result.InSync() {
+		d.undone = result.Undone
+	}
 	earlier := d.explained
 	d.explained = nil
 	hasNothingToWaitFor := result.InSync() && !slices.ContainsFunc(result.Conflicts, isOfHotfix)
@@ -79,13 +84,14 @@ func (d *delayedRepairs) among(changed *fieldpath.Set, result *outcome.Result) *
 	if err != nil {
 		return fieldpath.NewSet() // unreachable for a child that could be planned
 	}
+	undone := fieldpath.NewSet(d.undone...)
 	return managedfields.Select(changed.Intersection(result.Difference.Missing), func(path fieldpath.Path) bool {
 		value, isKnown := d.explained[path.String()]
-		return isKnown && value != digestOfValue(valueBefore(path))
+		return isWithinAny(path, undone) || isKnown && value != digestOfValue(valueBefore(path))
 	})
 }
 
-func (d *delayedRepairs) isEmpty() bool { return len(d.explained) == 0 }
+func (d *delayedRepairs) isEmpty() bool { return len(d.explained) == 0 && len(d.undone) == 0 }
 
 func isOfHotfix(c ownership.Conflict) bool {
 	return c.Owner().IsOneTime() || c.Owner() == managedfields.ScaledToZero
