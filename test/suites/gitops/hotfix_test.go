@@ -159,7 +159,7 @@ func keepHotfixThroughHelmRollback(j *journey) {
 	s.expect("Synced", 1)
 	s.setLive(2)
 	s.expect("FieldConflict", 2)
-	j.Expect(s.message()).To(ContainSubstring("Under Absorb, a Helm rollback can undo a kept hotfix"))
+	j.Expect(s.message()).To(And(ContainSubstring("take web --shared"), Not(ContainSubstring("Absorb"))))
 
 	j.t.Log("predicting the output of helm template, which lacks the release's annotation")
 	rendered := filepath.Join(j.t.TempDir(), "rendered.yaml")

@@ -39,12 +39,16 @@ var _ = Describe("A conflict with a manager that has patched the autoscaler as a
 
 			Expect(listConflicts(ctx, "web")).To(ConsistOf(HaveField("Field", ".spec."+field)))
 			edited := writeFile(manifest(`{image: "a:2", ` + spec(policy, 6, 70) + `}`))
-			for _, args := range [][]string{{"diff", "web"}, {"diff", "--filename=" + edited}} {
-				r := plugin(ctx, args...)
-				Expect(r.code).To(Equal(1), r.stderr)
+			isBlocked := policy == "Abort" || field == target
+			codes := map[string]int{"web": 1, "--filename=" + edited: 1}
+			if isBlocked {
+				codes["--filename="+edited] = 2
+			}
+			for argument, code := range codes {
+				r := plugin(ctx, "diff", argument)
+				Expect(r.code).To(Equal(code), r.stderr)
 				Expect(r.stdout).To(ContainSubstring(".spec." + field))
 			}
-			isBlocked := policy == "Abort" || field == target
 			Expect(strings.Contains(plugin(ctx, "conflicts", "web").stdout, "updates are blocked")).To(Equal(isBlocked))
 			wantCode := 0
 			if isBlocked {

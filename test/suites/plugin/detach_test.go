@@ -99,7 +99,8 @@ var _ = DescribeTable("The manual detaches each kind of child with its hotfix, s
 			runHere(ctx, names.Replace(detach+"\n"+detach))
 			Eventually(ctx, syncedMessage).Should(ContainSubstring("If you have detached it"))
 			Expect(plugin(ctx, "status", "web").stdout).NotTo(MatchRegexp("restore|application adopt"))
-			Expect(plugin(ctx, "adopt", "--all", "--yes").stderr).To(ContainSubstring("does not look restored"))
+			refused := plugin(ctx, "adopt", "--all", "--yes")
+			Expect(refused.stdout + refused.stderr).To(ContainSubstring("does not look restored"))
 			if mode == serverSide {
 				runHere(ctx, names.Replace(transfer))
 				runHere(ctx, names.Replace(strings.Replace(transfer, "--from=application-operator", "--from=kubectl-patch", 1)))

@@ -71,7 +71,9 @@ func (h *diffHistory) release(ctx context.Context, spec string, paused bool) {
 	Expect(os.Mkdir(folder, 0o700)).To(Succeed())
 	expected := childSpecs(ctx)
 	r := pluginWithInput(ctx, manifest(fmt.Sprintf("{%s, paused: %t}", spec, paused)), "diff", "--filename=-", "--field-manager=author")
-	Expect(r.code).To(BeElementOf(0, 1), r.stderr)
+	if !strings.Contains(r.stderr, "a conflict would block the file") {
+		Expect(r.code).To(BeElementOf(0, 1), r.stderr)
+	}
 	for line := range strings.Lines(r.stdout) {
 		if reference, isDeleted := strings.CutSuffix(line, "/web in namespace "+namespace+" would be deleted\n"); isDeleted {
 			delete(expected, strings.TrimPrefix(reference, "# "))

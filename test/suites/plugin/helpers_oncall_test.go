@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -88,6 +89,9 @@ func (p *personOnCall) run(ctx context.Context, command string) result {
 				replies.WriteString("t\n")
 			}
 		}
+	}
+	if hidesInPipe.MatchString(command) {
+		command += " --redact=false" // a person has a terminal
 	}
 	r := pasteWithInput(ctx, command, replies.String()+"y\n")
 	p.transcript += r.stdout + r.stderr
@@ -293,3 +297,5 @@ func playIncidents(ctx context.Context, incidents []incident) {
 		Fail(report)
 	}
 }
+
+var hidesInPipe = regexp.MustCompile(`^kubectl application (rollback|keep|take) `)

@@ -286,7 +286,7 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 	It("prints the command that completes the spec if it has skipped a yielded image", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, "{image: 'a:1', conflictPolicy: Yield}")
 		releaseWorkingRevision(ctx, "{image: 'a:2', env: [{name: BUG, value: 'on'}], conflictPolicy: Yield}")
-		kubectlSucceedsHere(ctx, "rollout", "undo", "deployment/web")
+		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:1")
 		awaitConflicts(ctx)
 		awaitReplicaSet(ctx)
 
