@@ -44,14 +44,14 @@ var _ = Describe("The diff command predicts that the operator delays", func() {
 		By("blocking the route")
 		mustKubectl(ctx, "patch", "httproute/web", "--type=merge", `--patch={"spec": {"hostnames": ["b.example"]}}`)
 		awaitConflicts(ctx)
-		expectWaiting(ctx, routed+", servicePort: 81", 1, "Service web", "is not updated until HTTPRoute web can be updated too")
+		expectWaiting(ctx, routed+", servicePort: 81", 2, "Service web", "is not updated until HTTPRoute web can be updated too")
 
 		By("blocking the Service instead")
 		agreed := strings.Replace(routed, "a.example", "b.example", 1)
 		givenSynced(ctx, "{"+agreed+"}")
 		mustKubectl(ctx, "patch", "service/web", `--patch={"spec": {"type": "NodePort"}}`)
 		awaitConflicts(ctx)
-		expectWaiting(ctx, agreed+", servicePort: 81", 1, "HTTPRoute web", "is not applied until Service web has its port")
+		expectWaiting(ctx, agreed+", servicePort: 81", 2, "HTTPRoute web", "is not applied until Service web has its port")
 	})
 
 	It("the change of a child if another child is invalid", func(ctx SpecContext) {
@@ -70,7 +70,7 @@ var _ = Describe("The diff command predicts that the operator delays", func() {
 		givenSynced(ctx, "{image: 'a:1', autoscaling: {maxReplicas: 4}}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
 		awaitConflicts(ctx)
-		expectWaiting(ctx, "image: 'a:1', replicas: 3", 1, "HorizontalPodAutoscaler web", "is not deleted until the Deployment is updated")
+		expectWaiting(ctx, "image: 'a:1', replicas: 3", 2, "HorizontalPodAutoscaler web", "is not deleted until the Deployment is updated")
 	})
 
 	It("the creation of the Deployment if only the Service has been restored from a backup", func(ctx SpecContext) {
