@@ -146,7 +146,7 @@ var _ = Describe("The diff command", suite.Core, func() {
 		Expect(env.MergeYAML(ctx, "kubectl-patch", service, "{spec: {type: NodePort}}")).To(Succeed())
 
 		r := diffFile(ctx, next)
-		Expect(r.code).To(Equal(1), r.stderr)
+		Expect(r.code).To(Equal(2), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring(waits), Not(ContainSubstring("web:2"))))
 		applySpec(ctx, next)
 		Eventually(ctx, func(ctx context.Context) string {
