@@ -126,11 +126,12 @@ var _ = Describe("The diff command", suite.Core, func() {
 			"":      plugin(ctx, "diff", "web"),
 			applied: diffFile(ctx, strings.Replace(ourSpec, "web:ours", "web:next", 1), "--server-side"),
 		} {
-			Expect(r.code).To(Equal(1), r.stderr)
-			how := ""
+			how, code := "", 1
 			if when == applied {
+				code = 2
 				how = "# Application " + namespace + "/web, assuming \"kubectl apply --server-side --field-manager=author\"\n"
 			}
+			Expect(r.code).To(Equal(code), r.stderr)
 			Expect(r.stdout).To(Equal(how + "# deployment/web in namespace " + namespace + " would be left as it is, because updates are blocked by conflicts, under conflictPolicy Abort\n" +
 				"#   conflict: .spec.replicas is 5, desired 2, owned by \"kubectl\" (Update, subresource scale)\n" +
 				"#   to see the remedies" + when + ": kubectl application conflicts web --namespace=" + namespace + "\n"))
