@@ -111,8 +111,11 @@ func changeVersions(ctx context.Context, change func([]apiextensionsv1.CustomRes
 	Expect(apiextensionsv1.AddToScheme(env.Client.Scheme())).To(Succeed())
 	crd := &apiextensionsv1.CustomResourceDefinition{}
 	Expect(env.Client.Get(ctx, client.ObjectKey{Name: v1alpha1.Resource + "." + v1alpha1.GroupName}, crd)).To(Succeed())
+
+	// An update could conflict, because the API server keeps writing the status of a new CRD.
+	patch := client.MergeFrom(crd.DeepCopy())
 	crd.Spec.Versions = change(crd.Spec.Versions)
-	Expect(env.Client.Update(ctx, crd)).To(Succeed())
+	Expect(env.Client.Patch(ctx, crd, patch)).To(Succeed())
 }
 
 func read(ctx context.Context, namespace, name string) (*v1alpha1.Application, error) {
