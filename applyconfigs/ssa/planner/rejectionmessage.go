@@ -49,11 +49,10 @@ func (c parsedCause) mentions(path fieldpath.Path, ancestorDepth int) bool {
 // candidateFieldNames returns the words of a message that may name other fields.
 func candidateFieldNames(message string) []string {
 	// A message has the form `Invalid value: "128Mi": explanation`.
-	lastColon := strings.LastIndex(message, ": ")
-	if lastColon < 0 {
+	_, explanation, found := strings.CutLast(message, ": ")
+	if !found {
 		return nil
 	}
-	explanation := message[lastColon:]
 	if strings.Contains(explanation, "regex used for validation") {
 		return nil // it concerns only the rejected value
 	}

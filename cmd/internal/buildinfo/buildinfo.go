@@ -43,9 +43,10 @@ func complete(version, commit string, info *debug.BuildInfo) (fullVersion, fullC
 	}
 	// A module from a proxy has no VCS information. A pseudo-version ends with the commit; otherwise the tag identifies it.
 	const hashLength = 12
-	if n := strings.LastIndex(info.Main.Version, "-"); n >= 0 && len(info.Main.Version)-n-1 == hashLength {
-		return version, info.Main.Version[n+1:]
-	} else if strings.HasPrefix(info.Main.Version, "v") {
+	if _, hash, _ := strings.CutLast(info.Main.Version, "-"); len(hash) == hashLength {
+		return version, hash
+	}
+	if strings.HasPrefix(info.Main.Version, "v") {
 		return version, info.Main.Version
 	}
 	return version, commit

@@ -105,8 +105,7 @@ func (w *workers) resync(namespace string, count int) {
 
 // after advances the clock, and returns all starts so far.
 func (w *workers) after(duration time.Duration) []start {
-	time.Sleep(duration)
-	synctest.Wait()
+	synctest.Sleep(duration)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Clone(w.starts)

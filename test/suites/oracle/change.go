@@ -1,6 +1,7 @@
 package oracle
 
 import (
+	"encoding/json/jsontext"
 	"fmt"
 	"maps"
 	"slices"
@@ -159,11 +160,11 @@ func itemWith(element any, below []any, value any) any {
 
 // operation returns the change as a JSON patch operation.
 func (c change) operation() any {
-	var pointer strings.Builder
+	var pointer jsontext.Pointer
 	for _, element := range c.path {
-		pointer.WriteString("/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(fmt.Sprint(element)))
+		pointer = pointer.AppendToken(fmt.Sprint(element))
 	}
-	operation := map[string]any{"op": c.op, "path": pointer.String()}
+	operation := map[string]any{"op": c.op, "path": pointer}
 	if c.op == "add" {
 		operation["value"] = c.value
 	}

@@ -27,8 +27,7 @@ func TestProgressAppearsAfterTwoSecondsAndIsErasedBeforeOtherOutput(t *testing.T
 				var screen strings.Builder
 				f := NewFactory(genericiooptions.IOStreams{Out: &screen, ErrOut: &screen})
 				advance := func() {
-					time.Sleep(tt.step)
-					synctest.Wait()
+					synctest.Sleep(tt.step)
 				}
 
 				stop := f.progress.start(tt.width)

@@ -3,11 +3,11 @@ package write
 import (
 	"context"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"slices"
 
-	"github.com/go-openapi/jsonpointer"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -97,7 +97,7 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 // would conflict with the annotation's owner.
 func (w *Writer) replaceAnnotation(ctx context.Context, p deploytools.Protection) error {
 	current, _ := p.Current()
-	path := "/metadata/annotations/" + jsonpointer.Escape(p.Key())
+	path := string(jsontext.Pointer("/metadata/annotations").AppendToken(p.Key()))
 	body, err := json.Marshal([]map[string]string{
 		{"op": "test", "path": "/metadata/uid", "value": string(p.Object.GetUID())},
 		{"op": "test", "path": path, "value": current},

@@ -2,10 +2,10 @@ package object
 
 import (
 	"context"
+	"encoding/json/jsontext"
 	"maps"
 	"slices"
 
-	"github.com/go-openapi/jsonpointer"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -52,7 +52,7 @@ func OrphanPatch(live metav1.Object, app *v1alpha1.Application, labels map[strin
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		if value, exists := live.GetLabels()[name]; exists && value == labels[name] && owned.Has(fieldpath.MakePathOrDie("metadata", "labels", name)) {
 			operations = append(operations, takeover.Operation{
-				"op": "remove", "path": "/metadata/labels/" + jsonpointer.Escape(name),
+				"op": "remove", "path": jsontext.Pointer("/metadata/labels").AppendToken(name),
 			})
 		}
 	}

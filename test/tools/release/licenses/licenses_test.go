@@ -13,7 +13,7 @@ func enterProgram(t *testing.T) {
 	t.Helper()
 	files := fstest.MapFS{}
 	for name, content := range map[string]string{
-		"go.mod": "module program\ngo 1.26\nrequire (\na.example/good v1.0.0\na.example/bare v1.0.0\n)\n" +
+		"go.mod": "module program\ngo 1.27\nrequire (\na.example/good v1.0.0\na.example/bare v1.0.0\n)\n" +
 			"replace a.example/good => ./good\nreplace a.example/bare => ./bare\n",
 		"main.go":             "package main\nimport _ \"a.example/good/fork\"\nfunc main() {}",
 		"main_windows.go":     "package main\nimport _ \"a.example/bare\"",

@@ -1,6 +1,7 @@
 package fileconflicts
 
 import (
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"reflect"
@@ -8,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/go-openapi/jsonpointer"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
@@ -60,17 +60,16 @@ func (r IgnoreRule) Selects(object *unstructured.Unstructured) bool {
 
 // PathIn returns the rule's field in a kind, or an error if the kind has no such field.
 func (r IgnoreRule) PathIn(types apimanagedfields.TypeConverter, kind schema.GroupVersionKind) (fieldpath.Path, error) {
-	pointer, isPointer := strings.CutPrefix(r.path, "/")
-	if !isPointer {
+	if !strings.HasPrefix(r.path, "/") {
 		return ownership.ParsePath(types, kind, r.path)
 	}
 	path := ""
-	for segment := range strings.SplitSeq(pointer, "/") {
+	for segment := range jsontext.Pointer(r.path).Tokens() {
 		item := path + "[" + segment + "]"
 		if _, err := ownership.ParsePath(types, kind, item); err == nil && listIndex.MatchString(segment) {
 			path = item
 		} else {
-			path += "." + jsonpointer.Unescape(segment)
+			path += "." + segment
 		}
 	}
 	return ownership.ParsePath(types, kind, path)
