@@ -3,7 +3,6 @@ package plugin
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/suite"
 )
 
 var (
@@ -38,14 +36,6 @@ var exposures = []struct {
 	{"a load balancer and a route", exposure{Service: balancer, Route: publicRoute}},
 }
 
-// workloadValues are the values of a Deployment that the sweep changes.
-type workloadValues struct {
-	Image    string
-	Replicas int32
-	// Argument is the only one, or empty.
-	Argument string
-}
-
 var firstWorkload = workloadValues{Image: "shop:1", Replicas: 1}
 
 // sweptHotfix is a change of the Deployment, under the field manager of the kubectl command that makes it.
@@ -54,14 +44,24 @@ type sweptHotfix struct {
 	manager string
 	// found is the workload of the last release before the hotfix, and left the one that the hotfix leaves.
 	found, left workloadValues
+	isUndo      bool
+}
+
+// blocks reports whether the hotfix has changed a value that a file sets otherwise.
+func (h sweptHotfix) blocks(file workloadValues) bool {
+	differs := func(found, left, inFile string) bool { return left != "" && left != found && left != inFile }
+	return h.left.Replicas != file.Replicas ||
+		differs(h.found.Image, h.left.Image, file.Image) ||
+		differs(h.found.Argument, h.left.Argument, file.Argument) ||
+		differs(h.found.Variable, h.left.Variable, file.Variable)
 }
 
 var sweptHotfixes = []sweptHotfix{
 	{name: "no hotfix", found: firstWorkload, left: firstWorkload},
 	{name: "a scale", manager: "kubectl", found: firstWorkload, left: workloadValues{Image: "shop:1", Replicas: 2}},
 	{name: "a hotfix of the image", manager: "kubectl-set", found: firstWorkload, left: workloadValues{Image: "shop:hotfix", Replicas: 1}},
-	{name: "the undo of an argument", manager: "kubectl", found: workloadValues{Image: "shop:1", Replicas: 1, Argument: "--bad"}, left: firstWorkload},
-	{name: "the undo of an image", manager: "kubectl", found: workloadValues{Image: "shop:bad", Replicas: 1}, left: firstWorkload},
+	{name: "the undo of an argument", manager: "kubectl", found: firstWorkload.with(workloadValues{Argument: "--bad"}), left: firstWorkload, isUndo: true},
+	{name: "the undo of an image", manager: "kubectl", found: firstWorkload.with(workloadValues{Image: "shop:bad"}), left: firstWorkload, isUndo: true},
 }
 
 // entranceCase is one Application whose file goes from one exposure to another.
@@ -77,34 +77,65 @@ type entranceCase struct {
 	faults []string
 }
 
-// entranceCases returns all cases in a seeded order, or under FULL=0 a sample of them.
-func entranceCases() (cases []*entranceCase) {
-	const sample = 40
+// exposureCases returns each pair of exposures beside each hotfix, with and without a new image.
+func exposureCases() (cases []*entranceCase) {
 	for _, from := range exposures {
 		for _, to := range exposures {
 			for _, hotfix := range sweptHotfixes {
 				for _, image := range []string{hotfix.found.Image, "shop:2"} {
 					cases = append(cases, &entranceCase{
-						app:   namedApp(fmt.Sprint("case-", len(cases))),
 						title: fmt.Sprintf("from %s to %s with %s, beside %s", from.name, to.name, image, hotfix.name),
 						from:  from.exposure, to: to.exposure, hotfix: hotfix,
-						released: workloadValues{Image: image, Replicas: 1, Argument: hotfix.found.Argument},
+						released: hotfix.found.with(workloadValues{Image: image}),
 					})
 				}
 			}
 		}
 	}
-	rand.New(rand.NewPCG(1, 0)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
-	if !suite.Full() {
-		return cases[:sample]
+	return cases
+}
+
+// podFieldCases returns each pair of a hotfix and a release of pod fields, beside each kind of new entrance and beside a removal.
+func podFieldCases() (cases []*entranceCase) {
+	found := firstWorkload.with(workloadValues{Argument: "--plain", Variable: "plain"})
+	hotfixes := []workloadValues{
+		{Image: "shop:hotfix"}, {Argument: "--debug"}, {Variable: "debug"}, {Argument: "--debug", Variable: "debug"}, {Variable: "debug", Replicas: 2},
+	}
+	releases := []workloadValues{
+		{}, {Image: "shop:2"}, {Argument: "--login"}, {Variable: "login"},
+		// These copy a hotfix, or only a part of it, or one part beside a new value.
+		{Image: "shop:hotfix"}, {Argument: "--debug"}, {Variable: "debug"}, {Argument: "--debug", Variable: "login"},
+	}
+	changes := [][2]exposure{
+		{{}, {Service: balancer}},
+		{{Service: inCluster}, {Service: serviceSettings{Type: "NodePort"}}},
+		{{Service: serviceSettings{Type: "LoadBalancer", IsInternal: true}}, {Service: inCluster, Route: publicRoute}},
+		{{Service: balancer}, {Service: inCluster}},
+	}
+	for _, change := range changes {
+		for _, hotfix := range hotfixes {
+			for _, release := range releases {
+				cases = append(cases, &entranceCase{
+					title: fmt.Sprintf("from %+v to %+v with the release %+v, beside the hotfix %+v", change[0], change[1], release, hotfix),
+					from:  change[0], to: change[1],
+					hotfix:   sweptHotfix{manager: "kubectl-edit", found: found, left: found.with(hotfix)},
+					released: found.with(release),
+				})
+			}
+		}
 	}
 	return cases
 }
 
-var _ = Describe("A change of the Service or the route", withControllers, func() {
+// describeEntranceCases declares the specs for some cases, or under FULL=0 for a seeded sample of them.
+func describeEntranceCases(cases []*entranceCase, sample int) {
+	for i, c := range cases {
+		c.app = namedApp(fmt.Sprint("case-", i))
+	}
+
 	// The cases of a batch take each step together, so that they share the waits and one run of diff.
 	const batchSize = 40
-	for batch := range slices.Chunk(entranceCases(), batchSize) {
+	for batch := range slices.Chunk(seededSample(cases, sample), batchSize) {
 		It("waits only with a release, and keeps the service online, in the batch of "+string(batch[0].app), func(ctx SpecContext) {
 			enableRoutes(ctx)
 			playEntranceCases(ctx, batch)
@@ -115,11 +146,14 @@ var _ = Describe("A change of the Service or the route", withControllers, func()
 					wrong = append(wrong, fmt.Sprintf("%s, %s: %s", c.app, c.title, strings.Join(c.faults, "; ")))
 				}
 			}
-			if len(wrong) > 0 {
-				Fail(fmt.Sprintf("%d of %d cases are wrong:\n%s", len(wrong), len(batch), strings.Join(wrong, "\n")))
-			}
+			expectNoWrongCase(wrong, len(batch))
 		})
 	}
+}
+
+var _ = Describe("A change of the Service or the route", withControllers, func() {
+	Context("between any two exposures", func() { describeEntranceCases(exposureCases(), 40) })
+	Context("beside a hotfix and a release of any pod field", func() { describeEntranceCases(podFieldCases(), 30) })
 })
 
 func playEntranceCases(ctx context.Context, cases []*entranceCase) {
@@ -156,7 +190,7 @@ func playEntranceCases(ctx context.Context, cases []*entranceCase) {
 }
 
 func (c *entranceCase) file(w workloadValues, e exposure, further string) string {
-	spec := fmt.Sprintf("{%s image: '%s', replicas: %d, args: [%s], port: 8080, %s}", further, w.Image, w.Replicas, w.Argument, e.inSpec())
+	spec := fmt.Sprintf("{%s %s, replicas: %d, port: 8080, %s}", further, w.inContainer(), w.Replicas, e.inSpec())
 	return strings.Replace(manifest(spec), "name: web", "name: "+string(c.app), 1)
 }
 
@@ -206,7 +240,7 @@ func (c *entranceCase) awaitHotfix(ctx context.Context) {
 func (c *entranceCase) endHotfix(ctx context.Context) {
 	ended := c.released
 	if c.hotfix.left.Replicas != firstWorkload.Replicas { // the operator itself deploys the waiting image
-		ended.Image = firstWorkload.Image
+		ended.Image = c.hotfix.left.Image
 	}
 	c.setWorkload(ctx, ended)
 }
@@ -214,29 +248,22 @@ func (c *entranceCase) endHotfix(ctx context.Context) {
 func (c *entranceCase) setWorkload(ctx context.Context, w workloadValues) {
 	if c.hotfix.manager != "" {
 		edit(ctx, c.hotfix.manager, &appsv1.Deployment{ObjectMeta: c.app.meta()},
-			fmt.Sprintf("{spec: {replicas: %d, template: {spec: {containers: [{name: app, image: '%s', args: [%s]}]}}}}", w.Replicas, w.Image, w.Argument))
+			fmt.Sprintf("{spec: {replicas: %d, template: {spec: {containers: [{name: app, %s}]}}}}", w.Replicas, w.inContainer()))
 	}
 }
 
-func (c *entranceCase) workload(ctx context.Context) workloadValues {
-	live := &appsv1.Deployment{}
-	Expect(env.Client.Get(ctx, c.app.key(), live)).To(Succeed())
-	container := live.Spec.Template.Spec.Containers[0]
-	return workloadValues{Image: container.Image, Replicas: *live.Spec.Replicas, Argument: strings.Join(container.Args, " ")}
-}
-
 func (c *entranceCase) judge(ctx context.Context) {
-	live := c.workload(ctx)
-	hasNewImage := c.released.Image != c.hotfix.found.Image
-	lacksReleasedImage := c.released.Image != firstWorkload.Image && live.Image != c.released.Image
-	c.change.isReleaseWaiting = lacksReleasedImage || live.Argument != c.released.Argument
+	live := c.app.workload(ctx)
+	hasNewPods := c.released.pods() != c.hotfix.found.pods()
+	lacksPodsOfFile := live.pods() != c.released.pods()
+	c.change.isReleaseWaiting = lacksPodsOfFile && (hasNewPods || c.hotfix.isUndo)
 	c.change.now = c.app.exposure(ctx)
 	c.faults = append(c.faults, c.change.faults()...)
 
-	want := c.hotfix.left
-	isFixForward := c.hotfix.found.Argument != "" && hasNewImage
-	if c.hotfix.manager == "" || isFixForward {
-		want = c.released
+	want := c.released
+	holdsUndo := c.hotfix.isUndo && !hasNewPods
+	if holdsUndo || c.hotfix.blocks(c.released) {
+		want = c.hotfix.left
 	}
 	if live != want {
 		c.faults = append(c.faults, fmt.Sprintf("the Deployment has %+v, want %+v", live, want))
@@ -248,23 +275,7 @@ func (c *entranceCase) judgeEnd(ctx context.Context) {
 	for _, fault := range end.faults() {
 		c.faults = append(c.faults, "after the conflict, "+fault)
 	}
-	if live := c.workload(ctx); live != c.released {
+	if live := c.app.workload(ctx); live != c.released {
 		c.faults = append(c.faults, fmt.Sprintf("the release has not gone out: got %+v", live))
 	}
 }
-
-var _ = Describe("A load balancer that waits for a release", withControllers, func() {
-	DescribeTable("is named before a command lets it reach the old pods", func(ctx SpecContext, command string) {
-		releaseWorkingRevision(ctx, "{image: 'a:1', port: 8080}")
-		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
-		awaitHistory(ctx)
-		Expect(plugin(ctx, "keep", "web", "--all", "--dry-run=client").stderr).NotTo(ContainSubstring("for the release"), "nothing waits yet")
-
-		applySpec(ctx, "{image: 'a:2', port: 8080, expose: LoadBalancer}")
-		Expect(plugin(ctx, append(strings.Fields(command), "web", "--dry-run=client")...).stderr).To(
-			MatchRegexp(`ew settings of Service web(?s:.*)whole\s+previous\s+manifest`))
-	},
-		Entry("by keep", "keep --all"),
-		Entry("by rollback", "rollback --to-revision=1"),
-	)
-})

@@ -270,6 +270,34 @@ var _ = Describe("An import beside another tool", func() {
 		Entry("of Pulumi", "pulumi-kubernetes-5c1d2a7e"),
 	)
 
+	DescribeTable("refuses to adopt a Service that a module can still delete, and its preview offers no adoption", func(ctx SpecContext, creator, edit string) {
+		givenWrites(ctx, "")
+		mustKubectl(ctx, "expose", "deployment/web", "--port=80", "--field-manager="+creator)
+		if edit != "" {
+			runHere(ctx, edit)
+		}
+		Expect(plugin(ctx, "import", "web").stderr).To(And(ContainSubstring("Next, move the module"), Not(ContainSubstring("--adopt"))))
+		refused := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(refused.code).To(Equal(1))
+		Expect(refused.stderr).To(And(ContainSubstring("adopt-terraform.md"), ContainSubstring(asKubectl)))
+		Expect(tryHere(ctx, "kubectl get appl --output=name").stdout).To(BeEmpty())
+
+		service := theService(ctx).UID
+		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes", asKubectl), 2, 3)
+		Expect(theService(ctx).UID).To(Equal(service))
+	},
+		Entry("of Terraform", "HashiCorp", ""),
+		Entry("of Pulumi", "pulumi-kubernetes-5c1d2a7e", ""),
+		Entry("whose selector kubectl has switched since", "HashiCorp", "kubectl set selector service/web app=green && kubectl set selector service/web app=web"),
+	)
+
+	It("adopts a Service of which Terraform has written only an annotation", func(ctx SpecContext) {
+		givenWrites(ctx, "")
+		mustKubectl(ctx, "expose", "deployment/web", "--port=80")
+		mustKubectl(ctx, "annotate", "service/web", "team=shop", "--field-manager=Terraform")
+		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes"), 2, 3)
+	})
+
 	It("adopts a Deployment of which Terraform has written only an annotation", func(ctx SpecContext) {
 		givenWrites(ctx, "", merges("Terraform", "{metadata: {annotations: {team: shop}}}"))
 		releaseFile(ctx, succeeds(ctx, "import", "web", "--adopt", "--yes"), 2, 3)

@@ -76,6 +76,10 @@ var _ = Describe("The log of a job", withControllers, func() {
 		expectHidden(ctx, 0, `take web --object=deployment --remove --field=.spec.template.spec.containers[name="app"].startupProbe --yes --dry-run=server`)
 		expectHidden(ctx, 1, "take web --all")
 		expectHidden(ctx, 1, "keep web --all")
+		answered := pluginWithInput(ctx, "S\n", "resolve", "web")
+		Expect(answered.stdout + answered.stderr).To(And(ContainSubstring("***"), Not(ContainSubstring("s3cr3t"))))
+		Expect(pluginWithInput(ctx, "S\n", "resolve", "web", "--redact=false").stderr).To(ContainSubstring("s3cr3t-taken"))
+		Expect(inTerminal(ctx, "resolve web", "S")).To(ContainSubstring("s3cr3t-taken"))
 		expectHidden(ctx, 0, "take web --all --yes")
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 

@@ -14,6 +14,7 @@ import (
 var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 	const running = "{image: 'a:1', replicas: 1, port: 8080, expose: ClusterIP}"
 	const release = "{image: 'a:2', replicas: 1, port: 8080, expose: ClusterIP}"
+	const pruned, withdrawn = true, true
 	annotate := func(key string) func(context.Context) {
 		return func(ctx context.Context) { mustKubectl(ctx, "annotate", "appl/web", key+"=shop") }
 	}
@@ -48,6 +49,50 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 		}),
 		Entry("if it changes only the count", running, strings.Replace(running, "replicas: 1", "replicas: 3", 1), nil),
 	)
+
+	DescribeTable("is withdrawn only if the running pods can start again", func(ctx SpecContext, kind, released string, isPruned, isWithdrawn bool) {
+		with := func(spec, name string) string {
+			return strings.Replace(spec, "{", "{envFrom: [{"+kind+"Ref: {name: "+name+"}}], ", 1)
+		}
+		create := map[string]string{"configMap": "kubectl create configmap ", "secret": "kubectl create secret generic "}[kind]
+		runHere(ctx, create+"first && "+create+"second")
+		bindSampleRole(ctx, releaseRole)
+		releaseWorkingRevision(ctx, with(running, "first"))
+		scale(ctx, "kubectl", 2)
+		awaitConflicts(ctx)
+		givenHandled(ctx, with(release, released))
+		if isPruned {
+			mustKubectl(ctx, "delete", strings.ToLower(kind), "first")
+		}
+
+		r := plugin(ctx, "wait", "web", "--rollback-on-failure", "--as="+releaseRole)
+		Expect(r.code).To(Equal(1))
+		if isWithdrawn {
+			Expect(theApplication(ctx).Spec.Image).To(Equal("a:1"))
+			return
+		}
+		Expect(oneLine(r.stderr)).To(MatchRegexp(`was not rolled back: the running pods .* first`))
+		scale(ctx, "kubectl", 1)
+		expectPods(ctx, isSynced, "a:2")
+	},
+		Entry("so not after the pruning of their ConfigMap", "configMap", "second", pruned, !withdrawn),
+		Entry("so not after the pruning of their Secret, which the job may not read", "secret", "second", pruned, !withdrawn),
+		Entry("as with a ConfigMap that was kept", "configMap", "second", !pruned, withdrawn),
+		Entry("as with a Secret that the release uses too", "secret", "first", !pruned, withdrawn),
+	)
+
+	It("is not withdrawn by the job of an earlier release", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, running)
+		scale(ctx, "kubectl", 2)
+		awaitConflicts(ctx)
+		givenHandled(ctx, release)
+		givenHandled(ctx, strings.Replace(release, "a:2", "a:3", 1))
+
+		r := plugin(ctx, "wait", "--filename="+writeFile(manifest(release)), "--rollback-on-failure")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stdout + r.stderr).NotTo(ContainSubstring("withdrawn"))
+		Expect(theApplication(ctx).Spec.Image).To(Equal("a:3"))
+	})
 
 	It("is stopped by the manual's gate, which lets the corrected file through", func(ctx SpecContext) {
 		gate := strings.TrimSpace(manualScript("### Stop a blocked release before the apply")) + " --stable-for=0"

@@ -12,7 +12,6 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	appsv1 "k8s.io/api/apps/v1"
 
 	"mycompany.io/application-operator/test/support/suite"
 )
@@ -109,12 +108,12 @@ func (r scaledRelease) play(ctx context.Context) {
 	r.scale(ctx, countInFile)
 	Eventually(ctx, r.app.conflicts).Should(BeEmpty(), "%s", r)
 	if retry.saysRestored() {
-		Expect(r.live(ctx).Image).To(Equal(runningImage), "%s: the scale back has deployed a withdrawn release", r)
+		Expect(r.app.workload(ctx).Image).To(Equal(runningImage), "%s: the scale back has deployed a withdrawn release", r)
 	}
 
 	next := r.runJob(ctx, "shop:3", 3, never)
 	Expect(next.code).To(BeZero(), "%s: the next release has failed: %s", r, next.output)
-	Expect(r.live(ctx)).To(Equal(workloadValues{Image: "shop:3", Replicas: 3}), "%s", r)
+	Expect(r.app.workload(ctx)).To(Equal(workloadValues{Image: "shop:3", Replicas: 3}), "%s", r)
 }
 
 // jobResult is the outcome of an apply and its wait.
@@ -149,7 +148,7 @@ func (r scaledRelease) judge(ctx context.Context, job jobResult) {
 	case r.image != unpullableImage && hasReachedPods:
 		want = outcome{InSpec: r.image, Live: workloadValues{Image: r.image, Replicas: r.count}}
 	}
-	got := outcome{Code: job.code, SaysRestored: job.saysRestored(), InSpec: r.app.read(ctx).Spec.Image, Live: r.live(ctx)}
+	got := outcome{Code: job.code, SaysRestored: job.saysRestored(), InSpec: r.app.read(ctx).Spec.Image, Live: r.app.workload(ctx)}
 	Expect(got).To(Equal(want), "%s: %s", r, job.output)
 }
 
@@ -192,10 +191,4 @@ func (r scaledRelease) runJob(ctx context.Context, image string, count int, mome
 func (r scaledRelease) scale(ctx context.Context, count int32) {
 	GinkgoHelper()
 	mustKubectl(ctx, "scale", "deployment/"+string(r.app), fmt.Sprint("--replicas=", count))
-}
-
-func (r scaledRelease) live(ctx context.Context) workloadValues {
-	live := &appsv1.Deployment{}
-	Expect(env.Client.Get(ctx, r.app.key(), live)).To(Succeed())
-	return workloadValues{Image: live.Spec.Template.Spec.Containers[0].Image, Replicas: *live.Spec.Replicas}
 }

@@ -88,3 +88,45 @@ var _ = It("The resolve command names the value that each answer leads to", func
 	Expect(r.stdout + r.stderr).To(MatchRegexp(`(?s)keep the live value.*take the Application's value, and deploy it.*Live +a:1\n +Application +a:bad\n`))
 	Eventually(ctx, theContainer).Should(HaveField("Image", "a:bad"))
 })
+
+var _ = Describe("After a hotfix, and the same edit of the Application in the cluster,", func() {
+	givenEditInCluster := func(ctx context.Context, file string) {
+		applyFile(ctx, clientSide, file)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
+		awaitConflicts(ctx)
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge", `--patch={"spec": {"image": "a:hotfix"}}`)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+	}
+	const condition = "check that your manifest or chart has the live values, and only then"
+
+	It("resolve changes and advises nothing, and the unchanged file does not undo the hotfix", func(ctx SpecContext) {
+		givenEditInCluster(ctx, "{image: 'a:1'}")
+		r := plugin(ctx, "resolve", "web")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stdout + r.stderr).NotTo(ContainSubstring("--shared"))
+		Expect(oneLine(statusText(ctx))).To(ContainSubstring(condition))
+
+		applyFile(ctx, clientSide, "{image: 'a:1'}")
+		awaitConflicts(ctx)
+		Expect(theContainer(ctx).Image).To(Equal("a:hotfix"))
+
+		By("committing the hotfix, and releasing")
+		for _, image := range []string{"a:hotfix", "a:2"} {
+			applyFile(ctx, clientSide, "{image: '"+image+"'}")
+			Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		}
+		Expect(theContainer(ctx).Image).To(Equal("a:2"))
+	})
+
+	It("resolve advises take --shared under Share, where no file ends the hotfix", func(ctx SpecContext) {
+		givenEditInCluster(ctx, "{image: 'a:1', hotfixPolicy: Share}")
+		r := plugin(ctx, "resolve", "web")
+		Expect(r.code).To(Equal(1))
+		Expect(oneLine(r.stderr)).To(ContainSubstring(condition))
+
+		pasteOnlyCommand(ctx, r.stderr)
+		applyFile(ctx, clientSide, "{image: 'a:2', hotfixPolicy: Share}")
+		Eventually(ctx, theContainer).Should(HaveField("Image", "a:2"))
+	})
+})

@@ -294,7 +294,7 @@ var _ = Describe("While a release is undone,", withControllers, func() {
 			{command: "resolve web", code: 1},
 		} {
 			r := plugin(ctx, strings.Fields(c.command)...)
-			output := strings.Join(strings.Fields(r.stdout+r.stderr), " ")
+			output := oneLine(r.stdout + r.stderr)
 			Expect(output).To(And(ContainSubstring(fact), Not(ContainSubstring("No conflicts"))), c.command)
 			Expect(r.code).To(Equal(c.code), c.command)
 		}

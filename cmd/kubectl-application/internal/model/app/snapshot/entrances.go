@@ -3,6 +3,7 @@ package snapshot
 import (
 	"strings"
 
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/controllers/childplan"
 )
 
@@ -14,9 +15,16 @@ func (s *State) WaitingEntrances() string {
 	}
 	var planned []childplan.Child
 	for _, child := range s.Children {
-		if action, err := child.Action(); err == nil {
-			planned = append(planned, action.Child())
+		action, err := child.Action()
+		if err != nil {
+			continue
 		}
+		// No plan shows that a pause, a policy or a stopped operator holds the release back, so any pending apply counts.
+		c := action.Child()
+		if child.Object == appobject.Deployment && len(c.Steps) > 0 {
+			c.Stuck = true
+		}
+		planned = append(planned, c)
 	}
 	waiting, _ := childplan.WaitingEntrances(s.App, planned)
 

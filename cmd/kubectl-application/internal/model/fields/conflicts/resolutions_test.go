@@ -5,10 +5,13 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/specedit"
 )
 
 func TestOnlyAFieldThatCanCostEndpointsIsCheckedAlone(t *testing.T) {
 	const container = `.spec.template.spec.containers[name="app"]`
+	withService := &remedies{check: func(*children.Selection, *specedit.Kept) string { return "" }}
 	for name, row := range map[string]struct {
 		object appobject.ID
 		field  string
@@ -26,7 +29,7 @@ func TestOnlyAFieldThatCanCostEndpointsIsCheckedAlone(t *testing.T) {
 	} {
 		conflict := &Conflict{}
 		conflict.Object, conflict.Field, conflict.Policy = row.object, row.field, row.policy
-		if got := needsCheck(conflict, row.count); got != row.want {
+		if got := withService.needsCheck(conflict, row.count); got != row.want {
 			t.Errorf("%s: got %t, want %t", name, got, row.want)
 		}
 	}
