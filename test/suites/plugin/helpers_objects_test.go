@@ -93,8 +93,13 @@ func edit(ctx context.Context, manager string, object client.Object, patch strin
 // scale scales the Deployment through its subresource, as kubectl scale and autoscalers do.
 func scale(ctx context.Context, manager string, replicas int32) {
 	GinkgoHelper()
+	namedApp("web").scale(ctx, manager, replicas)
+}
+
+func (a namedApp) scale(ctx context.Context, manager string, replicas int32) {
+	GinkgoHelper()
 	scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: replicas}}
-	Expect(env.Client.SubResource("scale").Update(ctx, theDeployment(ctx), client.WithSubResourceBody(scale),
+	Expect(env.Client.SubResource("scale").Update(ctx, a.deployment(ctx), client.WithSubResourceBody(scale),
 		client.FieldOwner(manager))).To(Succeed())
 }
 

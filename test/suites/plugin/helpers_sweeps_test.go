@@ -5,12 +5,14 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/suite"
 )
@@ -65,9 +67,14 @@ func (w workloadValues) with(change workloadValues) workloadValues {
 	}
 }
 
-func (a namedApp) workload(ctx context.Context) workloadValues {
+func (a namedApp) deployment(ctx context.Context) *appsv1.Deployment {
 	live := &appsv1.Deployment{}
 	Expect(env.Client.Get(ctx, a.key(), live)).To(Succeed())
+	return live
+}
+
+func (a namedApp) workload(ctx context.Context) workloadValues {
+	live := a.deployment(ctx)
 	values := podValuesOf(&live.Spec.Template.Spec)
 	values.Replicas = *live.Spec.Replicas
 	return values
@@ -80,4 +87,36 @@ func podValuesOf(pod *corev1.PodSpec) workloadValues {
 		values.Variable += variable.Value
 	}
 	return values
+}
+
+// revisions returns the ReplicaSets of an Application, the oldest revision first.
+func (a namedApp) revisions(ctx context.Context) []appsv1.ReplicaSet {
+	list := &appsv1.ReplicaSetList{}
+	Expect(env.Client.List(ctx, list, client.InNamespace(namespace), client.MatchingLabels{"app": string(a)})).To(Succeed())
+	slices.SortFunc(list.Items, func(a, b appsv1.ReplicaSet) int { return cmp.Compare(revisionNumber(&a), revisionNumber(&b)) })
+	return list.Items
+}
+
+// awaitObserved waits until the operator and the Deployment controller have seen the current generations.
+func (a namedApp) awaitObserved(ctx context.Context) {
+	GinkgoHelper()
+	Eventually(ctx, a.read).Should(HaveField("Status.ObservedGeneration", a.read(ctx).Generation), string(a))
+	Eventually(ctx, func(g Gomega, ctx context.Context) {
+		live := a.deployment(ctx)
+		g.Expect(live.Status.ObservedGeneration).To(Equal(live.Generation))
+	}).Should(Succeed(), string(a))
+}
+
+// newBarrier returns a function that waits until the operator has handled all earlier writes. The queue is ordered, so those
+// reconciles have begun when a probe catches up, and have ended when it has caught up again.
+func newBarrier(ctx context.Context) func(context.Context) {
+	GinkgoHelper()
+	probe, err := env.NewProbe(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(suite.DeleteWorkloads, env, probe.Namespace())
+	return func(ctx context.Context) {
+		GinkgoHelper()
+		Expect(probe.CatchUp(ctx)).To(Succeed())
+		Expect(probe.CatchUp(ctx)).To(Succeed())
+	}
 }

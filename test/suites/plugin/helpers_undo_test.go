@@ -44,8 +44,10 @@ func undoRollout(ctx context.Context, flags ...string) {
 }
 
 // syncedReason returns the reason of Synced, or "" if it is not for the current generation.
-func syncedReason(ctx context.Context) string {
-	app := theApplication(ctx)
+func syncedReason(ctx context.Context) string { return namedApp("web").syncedReason(ctx) }
+
+func (a namedApp) syncedReason(ctx context.Context) string {
+	app := a.read(ctx)
 	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 	if condition == nil || condition.ObservedGeneration != app.Generation {
 		return ""

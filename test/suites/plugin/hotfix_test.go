@@ -208,7 +208,7 @@ var _ = It("After the operator has restored a removed field, status gives no all
 	mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG-")
 	Eventually(eventsOf).WithContext(ctx).WithArguments(v1alpha1.ReasonRestored).ShouldNot(BeEmpty())
 	awaitRollout(ctx)
-	Expect(statusText(ctx)).To(ContainSubstring("but a change was undone"))
+	Expect(oneLine(statusText(ctx))).To(ContainSubstring("but the operator has restored fields"))
 
 	releaseWorkingRevision(ctx, "{image: 'a:1'}")
 	Eventually(ctx, statusText).Should(ContainSubstring("is healthy."))

@@ -117,6 +117,76 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 	})
 
+	DescribeTable("stays for a hotfix that the manifest has got since,", func(ctx SpecContext, hotfix string, count int32) {
+		releaseWorkingRevision(ctx, withFields("replicas: 1"))
+		runHere(ctx, hotfix)
+		awaitHistory(ctx)
+		givenHandled(ctx, withFields("replicas: 1", badVariable))
+		undoRollout(ctx)
+		if count > 1 {
+			Eventually(ctx, syncedMessage).Should(ContainSubstring("has gone back to earlier pods"))
+			scale(ctx, "kubectl", 1)
+		}
+		expectPods(ctx, isUndone, "a:1")
+		expectNextRelease(ctx, "replicas: 1")
+	},
+		Entry("by itself", "kubectl set env deployment/web DEBUG=1", int32(1)),
+		Entry("beside a scale", "kubectl scale deployment/web --replicas=2 && kubectl set env deployment/web DEBUG=1", int32(2)),
+	)
+
+	It("stays back to before a write of Reloader", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, withFields())
+		mustKubectl(ctx, "set", "env", "deployment/web", "STAKATER_SETTINGS_CONFIGMAP=1", "--field-manager=Reloader")
+		awaitHistory(ctx)
+		releaseRevision(ctx, withFields(badArguments))
+		undoRollout(ctx, "--to-revision=1")
+		expectPods(ctx, isUndone, "a:1")
+	})
+
+	It("stays if the client keeps the label pod-template-hash, as Fabric8 does", func(ctx SpecContext) {
+		givenBadRelease(ctx, badArguments)
+		first := namedApp("web").revisions(ctx)[0]
+		sendJSONPatch(ctx, "fabric8-kubernetes-client", theDeployment(ctx), setAt("/spec/template", first.Spec.Template))
+		expectPods(ctx, isUndone, "a:1")
+		expectNextRelease(ctx, "replicas: 1")
+	})
+
+	It("is how the removal of a variable just after its commit counts, as with a plain Deployment", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, withFields())
+		mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG=1")
+		awaitHistory(ctx)
+		givenSynced(ctx, withFields(badVariable))
+		mustKubectl(ctx, "set", "env", "deployment/web", "DEBUG-")
+		expectPods(ctx, isUndone, "a:1")
+	})
+
+	DescribeTable("stays through a Helm upgrade that a scale fails, and through its rollback:", func(ctx SpecContext, count int32, next string) {
+		h := copyChart(ctx, "testdata/undochart")
+		h.run(ctx, "replicas: 1", "helm install"+helmArguments)
+		awaitHistory(ctx)
+		h.run(ctx, "replicas: 1, "+badArguments, "helm upgrade"+helmArguments)
+		expectPods(ctx, isSynced, "a:1 --bad")
+		undoRollout(ctx)
+		expectPods(ctx, isUndone, "a:1")
+		scale(ctx, "kubectl", count)
+		awaitConflicts(ctx)
+
+		failed := h.try(ctx, "replicas: 1, "+next, "helm upgrade"+helmArguments+" --rollback-on-failure --timeout=10s")
+		Expect(failed.code).NotTo(BeZero())
+		Expect(theApplication(ctx).Spec.Args).To(ConsistOf("--bad"), "Helm has returned to the undone release")
+		awaitConflicts(ctx)
+		scale(ctx, "kubectl", 1)
+		expectPods(ctx, isUndone, "a:1")
+
+		h.run(ctx, "replicas: 1, args: [--next]", "helm upgrade"+helmArguments)
+		expectPods(ctx, isSynced, "a:1 --next")
+	},
+		Entry("the revert beside more pods", int32(2), ""),
+		Entry("the revert at zero", int32(0), ""),
+		Entry("a fix beside more pods", int32(2), "args: [--fixed]"),
+		Entry("a fix at zero", int32(0), "args: [--fixed]"),
+	)
+
 	It("stays under Yield", func(ctx SpecContext) { givenUndo(ctx, badArguments, "conflictPolicy: Yield") })
 
 	It("stays under a policy that mirrors images", func(ctx SpecContext) {
@@ -202,6 +272,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonRestored).ShouldNot(BeEmpty())
 		expectPods(ctx, isSynced, pods)
 		Eventually(ctx, readyEndpoints).ShouldNot(BeEmpty())
+		Expect(oneLine(statusText(ctx))).NotTo(ContainSubstring("was undone"), "that would read as if the undo had worked")
 	},
 		Entry("because it selects an added label", "podLabels: {track: new}, service: {spec: {selector: {track: new}}}", "a:1"),
 		Entry("because it targets an added sidecar by name", sidecar("proxy:1")+", service: {spec: {ports: [{port: 8080, targetPort: proxy}]}}", "a:1 proxy:1"),

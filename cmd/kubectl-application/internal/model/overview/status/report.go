@@ -66,8 +66,8 @@ type Report struct {
 
 	// isDown is set if the Application wants pods, and has none ready. isCutOff is set if its Service misses them.
 	isDown, isCutOff bool
-	// HasUndoneChange is set if the operator has undone a change by somebody else since the last release.
-	HasUndoneChange bool `json:"-"`
+	// HasRestored is set if the operator has restored a field or a child since the last release.
+	HasRestored bool `json:"-"`
 }
 
 // New returns the report on an Application that has the given conflicts.
@@ -91,7 +91,7 @@ func (d *diagnosis) report(target shell.Target, s *snapshot.State) *Report {
 		Rollout: d.rollout.name, RolloutSeverity: d.rollout.severity, Waiting: d.rollout.waiting, Pods: d.pods,
 		Address: s.App.Status.Address, Reachable: d.reachable, Endpoints: s.Endpoints, ServiceSeverity: d.rateService(s),
 		Conflicts: d.conflicts, Warnings: d.warnings, Events: eventsOf(s), Next: next, Screen: d.screen(target, s, next),
-		Unreadable: s.Unreadable[appobject.Deployment] != nil, HasUndoneChange: hasUndoneChange(s), isDown: d.isDown, isCutOff: d.isCutOff,
+		Unreadable: s.Unreadable[appobject.Deployment] != nil, HasRestored: hasRestored(s), isDown: d.isDown, isCutOff: d.isCutOff,
 	}
 	if s.Deployment == nil {
 		return r

@@ -6,3 +6,6 @@ spec:
   {{- with .Values.args }}
   args: {{ toJson . }}
   {{- end }}
+  {{- with .Values.replicas }}
+  replicas: {{ . }}
+  {{- end }}
