@@ -140,10 +140,7 @@ func (r scaledRelease) judge(ctx context.Context, job jobResult) {
 	hasReachedPods := r.moment != beforeApply
 	switch {
 	case r.count == 0:
-		want.SaysRestored, want.InSpec = false, r.image
-		if hasReachedPods {
-			want.Live.Image = r.image
-		}
+		want = outcome{Code: 1, InSpec: r.image, Live: workloadValues{Image: r.image}}
 		Expect(job.hasWritten).To(BeFalse(), "%s: %s", r, job.output)
 	case r.image != unpullableImage && hasReachedPods:
 		want = outcome{InSpec: r.image, Live: workloadValues{Image: r.image, Replicas: r.count}}

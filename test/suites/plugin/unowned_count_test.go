@@ -25,7 +25,7 @@ var _ = Describe("A count that follows a scale to zero", func() {
 		scaleThroughZero(ctx, 4)
 		for name, text := range textsBeforeDecision(ctx) {
 			Expect(text).To(MatchRegexp("If a scaler sets the count, remove replicas from"), name)
-			Expect(text).NotTo(MatchRegexp("scaled to zero|starts a:1 again"), name)
+			Expect(text).NotTo(MatchRegexp("scaled to zero|starts a:1"), name)
 		}
 		Expect(listConflicts(ctx, "web")).To(ConsistOf(And(HaveField("Field", ".spec.replicas"), HaveField("Live", 4.0))))
 
