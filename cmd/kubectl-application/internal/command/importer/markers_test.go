@@ -171,3 +171,62 @@ func TestCommentsOfOtherToolsStayWithTheirValues(t *testing.T) {
 		})
 	}
 }
+
+func TestCommentReachesOnlyItsOwnValue(t *testing.T) {
+	const (
+		marker  = " # x-release-please-version"
+		options = "-Xms256m -Xmx512m -XX:+UseG1GC -Dfile.encoding=UTF-8 -Duser.timezone=UTC -Dservice.version=1.4.0"
+	)
+	for name, tc := range map[string]struct {
+		lines []string
+		// marked is the only line with a comment, and named the field that the note names. Either can be empty.
+		marked, named string
+	}{
+		"after a list of two":       {lines: []string{"args: [--release=1.4.0, --listen=127.0.0.1:8080]" + marker}, named: ".args in the Deployment"},
+		"above a list of two":       {lines: []string{marker[1:], "args: [--release=1.4.0, --listen=127.0.0.1:8080]"}, named: ".args in the Deployment"},
+		"after two items of a list": {lines: []string{"args: [--release=1.4.0, --listen=127.0.0.1:8080," + marker, "  --quiet]"}, named: ".args[1]"},
+		"after a map on one line":   {lines: []string{"env:", "- {name: VERSION, value: 1.4.0}" + marker}, named: `.env[name="VERSION"]`},
+		"after the key of a list":   {lines: []string{"args:" + marker, "- --listen=127.0.0.1:8080"}, named: ".args in the Deployment"},
+		"after a long value":        {lines: []string{"env:", "- name: JAVA_OPTS", "  value: " + options + marker, "- name: B"}, marked: "value: " + options},
+		"after a long argument":     {lines: []string{"args:", "- " + options + marker, "- --quiet"}, marked: "- " + options},
+		"after a long quoted value": {lines: []string{"args:", `- "a: ` + options + `"` + marker}, marked: "- 'a: " + options + "'"},
+		"in a block around a list of two": {
+			lines: []string{"# x-release-please-start-version", "args: [--release=1.4.0, --listen=127.0.0.1:8080]", "# x-release-please-end"},
+			named: ".args[0]",
+		},
+		"in a block around a text of several lines": {
+			lines: []string{"args:", "# x-release-please-start-version", "- |", "  shop 1.2.3", "# x-release-please-end"},
+			named: ".args[0]",
+		},
+		"after a port that becomes the main one": {
+			lines: []string{"ports:", "- containerPort: 8080" + marker, "- containerPort: 9090", "  hostPort: 9090"},
+			named: ".ports[0].containerPort",
+		},
+		"after one of two mounts of a volume": {
+			lines:  []string{"volumeMounts:", "- name: v", "  mountPath: /127.0.0.1", "- name: v", "  mountPath: /1.4.0" + marker},
+			marked: "- mountPath: /1.4.0",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			lines := []string{"volumes: [{name: v, emptyDir: {}}]", "containers:", "- name: web", "  image: shop:1"}
+			for _, line := range tc.lines {
+				lines = append(lines, "  "+line)
+			}
+			stdout, stderr := mustRun(t, "# Source: shop/templates/web.yaml\n"+withPod("web", lines...), "-f-")
+
+			var marked string
+			for line := range strings.Lines(stdout) {
+				if strings.Contains(line, marker[1:]) {
+					marked += strings.TrimSpace(strings.Replace(line, marker, "", 1))
+				}
+			}
+			if marked != tc.marked {
+				t.Errorf("got the marked lines %q, want %q", marked, tc.marked)
+			}
+			_, note, hasNote := strings.Cut(strings.Join(strings.Fields(stderr), " "), "lacks the comments")
+			if hasNote != (tc.named != "") || !strings.Contains(note, tc.named) {
+				t.Errorf("got the note %q, want one that names %q", note, tc.named)
+			}
+		})
+	}
+}
