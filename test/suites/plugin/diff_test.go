@@ -121,21 +121,17 @@ var _ = Describe("The diff command", suite.Core, func() {
 
 	It("reports that a conflict blocks the update of a child under Abort", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
-		const applied = ", once the file is applied"
-		for when, r := range map[string]result{
-			"":      plugin(ctx, "diff", "web"),
-			applied: diffFile(ctx, strings.Replace(ourSpec, "web:ours", "web:next", 1), "--server-side"),
-		} {
-			how, code := "", 1
-			if when == applied {
-				code = 2
-				how = "# Application " + namespace + "/web, assuming \"kubectl apply --server-side --field-manager=author\"\n"
-			}
-			Expect(r.code).To(Equal(code), r.stderr)
-			Expect(r.stdout).To(Equal(how + "# deployment/web in namespace " + namespace + " would be left as it is, because updates are blocked by conflicts, under conflictPolicy Abort\n" +
-				"#   conflict: .spec.replicas is 5, desired 2, owned by \"kubectl\" (Update, subresource scale)\n" +
-				"#   to see the remedies" + when + ": kubectl application conflicts web --namespace=" + namespace + "\n"))
-		}
+		blocked := "# deployment/web in namespace " + namespace + " would be left as it is, because updates are blocked by conflicts, under conflictPolicy Abort\n" +
+			"#   conflict: .spec.replicas is 5, desired 2, owned by \"kubectl\" (Update, subresource scale)\n"
+
+		stored := plugin(ctx, "diff", "web")
+		Expect(stored.code).To(Equal(1), stored.stderr)
+		Expect(stored.stdout).To(Equal(blocked + "#   to see the remedies: kubectl application conflicts web --namespace=" + namespace + "\n"))
+
+		By("omitting that command for a file, because it knows only the stored spec")
+		file := diffFile(ctx, strings.Replace(ourSpec, "web:ours", "web:next", 1), "--server-side")
+		Expect(file.code).To(Equal(2), file.stderr)
+		Expect(file.stdout).To(Equal("# Application " + namespace + "/web, assuming \"kubectl apply --server-side --field-manager=author\"\n" + blocked))
 	})
 
 	It("predicts that the operator delays a Deployment's update until its Service can be updated", func(ctx SpecContext) {
