@@ -133,10 +133,11 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 		Expect(statusText(ctx)).To(namesReason)
 	},
 		Entry("a readiness probe", "readiness", "Readiness probe failed: connection refused", "Liveness"),
-		Entry("a liveness probe during the back-off", "liveness-slow-start", "Liveness probe failed: statuscode: 500", "Readiness"),
+		Entry("a liveness probe during the back-off",
+			"liveness-slow-start", "Liveness probe failed: HTTP probe failed with statuscode: 500", "Readiness"),
 		Entry("a liveness probe beside combined Events",
-			"liveness", "Liveness probe failed: statuscode: 500", "(combined from similar events): Readiness"),
-		Entry("a liveness probe while the container runs again", "liveness", "Liveness probe failed: statuscode: 500", "Readiness"),
+			"liveness", "Liveness probe failed: HTTP probe failed with statuscode: 500", "(combined from similar events): Readiness"),
+		Entry("a liveness probe while the container runs again", "liveness", "Liveness probe failed: HTTP probe failed with statuscode: 500", "Readiness"),
 	)
 
 	DescribeTable("has one whole command for the log in wait and status, for a container that", func(ctx SpecContext, recording, flag string) {

@@ -5,6 +5,7 @@ import (
 	"embed"
 	"encoding/json"
 	"regexp"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,6 +15,14 @@ import (
 var files embed.FS
 
 var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
+
+// Names returns the names of all recorded statuses.
+func Names() (names []string) {
+	for _, entry := range must(files.ReadDir("testdata")) {
+		names = append(names, strings.TrimSuffix(entry.Name(), ".json"))
+	}
+	return names
+}
 
 // Load returns the status in testdata/NAME.json, with its timestamps shifted so that the last one equals latest. It
 // panics if there is no such file.
