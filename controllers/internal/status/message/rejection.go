@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
+	"mycompany.io/application-operator/controllers/wording"
 )
 
 // rejectionMessage says why a request for an object failed.
@@ -30,7 +31,7 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 		return fmt.Sprintf("%s is not created, because the cluster does not serve %s: install its CustomResourceDefinition, or remove spec.%s",
 			result.Describe(), row.Kind.GroupVersion(), row.Field)
 	case row != nil && row.IsOptional() && result.ReadFailed && apierrors.IsForbidden(result.Err):
-		return fmt.Sprintf("Reading %s is forbidden%s: %s", result.Describe(), cause(result.Err), row.Rights)
+		return describeRequest(result) + wording.PhraseForbidden + cause(result.Err) + ": " + row.Rights
 	case outcome.IsLocal(result.Err) && result.Intent == nil:
 		return InvalidSpec(result.Err)
 	case outcome.IsLocal(result.Err):
@@ -42,17 +43,17 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 	case failure == outcome.FailureTransient:
 		return fmt.Sprintf("%s keeps failing: %s. The operator keeps trying", describeRequest(result), transientCause(result.Err))
 	case failure == outcome.FailureInvalid:
-		return "The API server rejects " + result.Describe() + olderCluster(result.Err) + ": " + quote(result.Err, named)
+		return wording.PhraseRejects + result.Describe() + olderCluster(result.Err) + ": " + quote(result.Err, named)
 	case failure == outcome.FailureForbidden:
 		return denialMessage(result, quote(result.Err, named))
 	default:
-		return describeRequest(result) + " failed" + cause(result.Err) + ": " + quote(result.Err, named)
+		return describeRequest(result) + wording.PhraseFailed + cause(result.Err) + ": " + quote(result.Err, named)
 	}
 }
 
 // denialMessage names the policy or the quota that forbids a request, and quotes its explanation, which may be empty.
 func denialMessage(result *outcome.Result, explanation string) string {
-	denied := describeRequest(result) + " is forbidden"
+	denied := describeRequest(result) + wording.PhraseForbidden
 	if quota := exceededQuota.FindStringSubmatch(outcome.ServerMessage(result.Err)); quota != nil {
 		return printable.Line(fmt.Sprintf("%s by quota %s, which has too little left (%s, %s)", denied, quota[1], quota[2], quota[3]), maxQuoted)
 	}
@@ -67,7 +68,7 @@ func denialMessage(result *outcome.Result, explanation string) string {
 
 // InvalidSpec returns the message for a spec from which no child can be built.
 func InvalidSpec(err error) string {
-	return "The spec is invalid, so no change is applied: " + err.Error()
+	return wording.PhraseInvalidSpec + err.Error()
 }
 
 // TooLarge returns the message for a child whose managedFields are too large to decode.
@@ -152,9 +153,9 @@ func olderCluster(err error) string {
 // describeRequest names the request that failed, such as "Reading Deployment web".
 func describeRequest(result *outcome.Result) string {
 	if result.ReadFailed {
-		return "Reading " + result.Describe()
+		return wording.PhraseReading + result.Describe()
 	}
-	return "Writing " + result.Describe()
+	return wording.PhraseWriting + result.Describe()
 }
 
 // transientCause describes a transient error without quoting it, because the ports and times in its text change at each retry.

@@ -1,5 +1,7 @@
 package redact
 
+import "mycompany.io/application-operator/controllers/wording"
+
 // This file lists the texts of the API server that are known to hold no secret value. Each form stands under the source that words it,
 // and pattern.go has the placeholders. Before you add a form, check in that source that no part of it can quote a value.
 
@@ -10,7 +12,7 @@ var deniers = []string{
 	`denied request`,
 	`ValidatingAdmissionPolicy '<name>' with binding '<name>'`,
 
-	// The operator, controllers/internal/outcome/cause.go
+	// The operator repeats the name of the denier from those errors.
 	`admission webhook <quoted>`,
 	`ValidatingAdmissionPolicy '<name>'`,
 }
@@ -31,12 +33,12 @@ var introductions = []string{
 	// k8s.io/kubectl, pkg/cmd/util
 	`The request is invalid`,
 
-	// The operator, controllers/internal/status/message
-	`The API server rejects <name> <clause>`,
-	`Writing <name> <name> is forbidden`,
-	`Writing <name> <name> failed`,
-	`Reading <name> <name> failed`,
-	`cannot create its pods`,
+	// The operator
+	wording.PhraseRejects + `<name> <clause>`,
+	wording.PhraseWriting + `<name> <name>` + wording.PhraseForbidden,
+	wording.PhraseWriting + `<name> <name>` + wording.PhraseFailed,
+	wording.PhraseReading + `<name> <name>` + wording.PhraseFailed,
+	wording.PhrasePodsRejected,
 }
 
 // knownErrors are the beginnings of the errors that the API server words itself.
@@ -85,8 +87,8 @@ var knownErrors = []string{
 	// OpenShift's SecurityContextConstraints
 	`unable to validate against any security context constraint`,
 
-	// The operator, controllers/internal/status/message
-	`quota <name> has too little left`,
+	// The operator
+	`quota <name>` + wording.PhraseQuotaExceeded,
 }
 
 // knownWarnings are the beginnings of the warnings that the API server or the operator's webhook words itself.
@@ -112,11 +114,11 @@ var knownWarnings = []string{
 	`use "<name>" instead<end>`,
 	`use the "<name>" field instead<end>`,
 
-	// The operator, controllers/internal/webhook
-	`spec.<field> will not take effect: `,
-	`<number> more fields of <name> <name> will not take effect<end>`,
-	`<name> <name> is not updated while fields conflict`,
-	`<name> <name> stays at zero replicas<end>`,
-	`The spec is invalid, so no change is applied: `,
-	`The children will not be updated, because `,
+	// The operator's webhook
+	`spec.<field>` + wording.PhraseNoEffect + ": ",
+	`<number> more fields of <name> <name>` + wording.PhraseNoEffect + `<end>`,
+	`<name> <name>` + wording.PhraseNotUpdated,
+	`<name> <name>` + wording.PhraseStaysAtZero + `<end>`,
+	wording.PhraseInvalidSpec,
+	wording.PhraseUnreadSpec,
 }
