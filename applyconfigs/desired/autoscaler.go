@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
-var autoscalerRow = &Child{
+var autoscalerRow = &Row{
 	ID: "horizontalpodautoscaler", Field: "autoscaling", Needs: DeploymentID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
 		GroupVersionKind: autoscalingv2.SchemeGroupVersion.WithKind("HorizontalPodAutoscaler"),

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-var budgetRow = &Child{
+var budgetRow = &Row{
 	ID: "poddisruptionbudget", Field: "disruptionBudget", Needs: DeploymentID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
 		GroupVersionKind: policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget"),

@@ -18,7 +18,7 @@ type Observation struct {
 	// Warning says why the child does not work, or is empty. It continues a sentence that begins with the child's name.
 	Warning string
 	// Address is where clients reach the child, and Unreachable is the reason for Reachable=False. Both are set only
-	// for an entrance; see [Child.IsEntrance].
+	// for an entrance; see [Row.IsEntrance].
 	Address, Unreachable string
 	// ServicePorts are the ports of the Service to which an entrance sends traffic.
 	ServicePorts []int32
@@ -27,7 +27,7 @@ type Observation struct {
 // maxReason is the maximum length, in bytes, of a condition's reason that a warning quotes.
 const maxReason = 128
 
-// observer adapts a function for one Go type to the signature of Child.Observe. importer does the same for Child.Import.
+// observer adapts a function for one Go type to the signature of Row.Observe. importer does the same for Row.Import.
 func observer[T ownership.Object](observe func(T, *appsv1.Deployment) Observation) func(ownership.Object, *appsv1.Deployment) Observation {
 	return func(live ownership.Object, deployment *appsv1.Deployment) Observation {
 		typed, _ := live.(T)
@@ -57,19 +57,19 @@ type Scaler struct {
 var ReplicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 
 // Pinned returns an intent for the child that keeps the Deployment at a fixed replica count. The child must have a Scaler.
-func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Application, replicas int32) (*ownership.Intent, error) {
+func (r *Row) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Application, replicas int32) (*ownership.Intent, error) {
 	pinned := &v1alpha1.Application{ObjectMeta: app.ObjectMeta}
-	c.Scaler.pin(&pinned.Spec, replicas)
-	config, err := c.build(pinned, buildInput{})
+	r.Scaler.pin(&pinned.Spec, replicas)
+	config, err := r.build(pinned, buildInput{})
 	if err != nil {
 		return nil, err
 	}
-	_, defaults := operatorDefaults(app, c.Kind.Kind)
+	_, defaults := operatorDefaults(app, r.Kind.Kind)
 	return intentOf(types, config, defaults)
 }
 
 // HasRetiredScaler reports whether the status lists an autoscaler that the spec no longer asks for. The operator then
 // drops that autoscaler's claim on the replicas.
 func HasRetiredScaler(app *v1alpha1.Application) bool {
-	return slices.ContainsFunc(Table, func(c *Child) bool { return c.Scaler != nil && c.InUse(app) && !c.Wanted(app) })
+	return slices.ContainsFunc(Table, func(c *Row) bool { return c.Scaler != nil && c.InUse(app) && !c.Wanted(app) })
 }

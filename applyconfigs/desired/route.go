@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 )
 
-var routeRow = &Child{
+var routeRow = &Row{
 	ID: "httproute", Field: "route", Needs: ServiceID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
 		GroupVersionKind: schema.GroupVersion(gatewayv1.GroupVersion).WithKind("HTTPRoute"),

@@ -79,7 +79,7 @@ func objectAt(object map[string]any, path fieldpath.Path) map[string]any {
 // parse passes the short fields of a child through the parser and the checks of its partial object, so that both forms obey
 // the same rules and give the same child. It replaces the values by their normal forms, adds the problems under the names of
 // the short fields, and returns the fields that they set in the child. It skips the fields that the CRD validates.
-func (v shortFieldValues) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, child *Child, invalid *partial.InvalidError) (*fieldpath.Set, error) {
+func (v shortFieldValues) parse(types apimanagedfields.TypeConverter, app *v1alpha1.Application, child *Row, invalid *partial.InvalidError) (*fieldpath.Set, error) {
 	content := v.asChild(app, child.Kind)
 	if len(content) == 0 {
 		return fieldpath.NewSet(), nil
@@ -127,7 +127,7 @@ func (v shortFieldValues) replace(app *v1alpha1.Application, kind *Kind, object 
 
 // shortSpelling turns the path of a problem in a partial object into the path of the short field. A problem of all
 // fields together, such as their size, belongs to the spec.
-func shortSpelling(app *v1alpha1.Application, child *Child, long string) string {
+func shortSpelling(app *v1alpha1.Application, child *Row, long string) string {
 	for _, row := range shortRows {
 		rest, isWithin := strings.CutPrefix(long, child.partial.field+partial.PathString(row.path(app)))
 		endsAtField := rest == "" || slices.Contains([]byte(".["), rest[0])

@@ -121,7 +121,7 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 }
 
 // ofOptionalChild implements Of for a child without a partial object, which is built from one field of the spec.
-func (s *Sources) ofOptionalChild(child *Child, path fieldpath.Path) (Source, bool) {
+func (s *Sources) ofOptionalChild(child *Row, path fieldpath.Path) (Source, bool) {
 	if source, row := s.commonShort(path); row != nil {
 		return source, child.Wanted(s.app)
 	}

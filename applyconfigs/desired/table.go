@@ -22,9 +22,9 @@ const (
 	ServiceID    ID = "service"
 )
 
-// Child describes one child that an Application can have; it is a row of [Table]. Reading, applying, deleting and showing
+// Row describes one child that an Application can have; see [Table]. Reading, applying, deleting and showing
 // a child needs only its row. Rules on what a kind means, such as the ports of a route, are in the packages that apply them.
-type Child struct {
+type Row struct {
 	// ID is also the resource name that kubectl accepts for the kind.
 	ID   ID
 	Kind *Kind
@@ -62,7 +62,7 @@ type Child struct {
 }
 
 // Table lists the children that an Application can have, in the order in which they are applied.
-var Table = []*Child{
+var Table = []*Row{
 	{
 		ID: DeploymentID, Kind: DeploymentKind, Name: (*v1alpha1.Application).GetName, build: buildDeployment, partial: &deploymentPartial,
 		Wanted: func(*v1alpha1.Application) bool { return true }, addToScheme: appsv1.AddToScheme,
@@ -77,18 +77,18 @@ var Table = []*Child{
 }
 
 // IsOptional reports whether the operator can run without the kind, or without permissions for it.
-func (c *Child) IsOptional() bool { return c.Rights != "" }
+func (r *Row) IsOptional() bool { return r.Rights != "" }
 
 // InUse reports whether an Application may have the child: an optional one only if the spec asks for it, or the status
 // lists it.
-func (c *Child) InUse(app *v1alpha1.Application) bool {
-	return !c.IsOptional() || c.Wanted(app) || slices.Contains(app.Status.OptionalChildren, c.Kind.Kind)
+func (r *Row) InUse(app *v1alpha1.Application) bool {
+	return !r.IsOptional() || r.Wanted(app) || slices.Contains(app.Status.OptionalChildren, r.Kind.Kind)
 }
 
 // Former returns a row for the same kind under a former name. Its Wanted function always returns false.
-func (c *Child) Former(name string) *Child {
-	return &Child{
-		ID: "former " + c.ID, Kind: c.Kind, Rights: c.Rights,
+func (r *Row) Former(name string) *Row {
+	return &Row{
+		ID: "former " + r.ID, Kind: r.Kind, Rights: r.Rights,
 		Name: func(*v1alpha1.Application) string { return name }, Wanted: func(*v1alpha1.Application) bool { return false },
 	}
 }
@@ -120,7 +120,7 @@ var (
 )
 
 // RowOf returns the row of a kind, or nil.
-func RowOf(kind string) *Child {
+func RowOf(kind string) *Row {
 	for _, child := range Table {
 		if child.Kind.Kind == kind {
 			return child

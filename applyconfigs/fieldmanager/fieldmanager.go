@@ -38,7 +38,7 @@ func IsOneTime(m managedfields.Manager, names []string) bool {
 
 // MayKeepWriting reports whether a manager might be a controller that writes a field again after it was taken away.
 func MayKeepWriting(m managedfields.Manager) bool {
-	return !m.IsOneTime() && m != Kept && m != managedfields.ScaledToZero && !m.IsHorizontalPodAutoscaler() && m.Name != managedfields.BeforeFirstApply
+	return !m.IsHotfix() && m != Kept && !m.IsHorizontalPodAutoscaler() && m.Name != managedfields.BeforeFirstApply
 }
 
 // HasOtherWriters reports whether a manager other than the operator has written a child outside its status. It does not

@@ -33,6 +33,9 @@ func (m Manager) IsOneTime() bool {
 	return m.IsStandardKubectl() || slices.Contains(interactiveClients, program) || versionedKubectl.MatchString(program)
 }
 
+// IsHotfix reports whether a conflict with a manager comes from a hotfix: the manager is a one-time manager, or [ScaledToZero].
+func (m Manager) IsHotfix() bool { return m.IsOneTime() || m == ScaledToZero }
+
 // IsStandardKubectl reports whether a manager is a one-time manager with one of kubectl's standard names. Only these can lose
 // a claim on a value that the spec no longer has. With a further name, an upgrade would start the releases that it blocks.
 func (m Manager) IsStandardKubectl() bool {

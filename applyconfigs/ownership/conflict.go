@@ -53,6 +53,15 @@ func (c Conflict) Owner() managedfields.Manager {
 	return managedfields.Manager{Name: c.Manager, Operation: c.Operation, Subresource: c.Subresource}
 }
 
+// IsHotfix reports whether an interactive client or a scale to zero has caused the conflict.
+func (c Conflict) IsHotfix() bool { return c.Owner().IsHotfix() }
+
+// PodTemplatePath is the path of the pod template in a Deployment. Each change within it replaces the pods.
+var PodTemplatePath = fieldpath.MakePathOrDie("spec", "template")
+
+// IsOnPods reports whether the field is within the pod template.
+func (c Conflict) IsOnPods() bool { return managedfields.IsWithin(c.Path, PodTemplatePath) }
+
 // IsFirm reports whether the conflict must not be yielded under any policy, because a live container would stay in
 // place of a desired one. The old container would keep running, and no later change of the spec would reach it.
 //

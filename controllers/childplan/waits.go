@@ -47,7 +47,7 @@ func (s set) adoptionWait() string {
 // waitForNeeded holds back a child until the Application controls the object that the child refers to. It also holds back
 // an entrance (a child that routes traffic to the Service, such as an HTTPRoute) until the Service has the desired port.
 func (s set) waitForNeeded(c *Child) (string, error) {
-	n := slices.IndexFunc(desired.Table, func(row *desired.Child) bool { return row.ID == c.Row.Needs })
+	n := slices.IndexFunc(desired.Table, func(row *desired.Row) bool { return row.ID == c.Row.Needs })
 	if n < 0 {
 		return "", nil
 	}

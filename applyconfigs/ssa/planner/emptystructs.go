@@ -17,8 +17,6 @@ import (
 
 // An empty struct, such as securityContext: {}, counts in the hash of a pod template. Its arrival or loss replaces all pods.
 
-var templatePath = fieldpath.MakePathOrDie("spec", "template")
-
 // emptyingSteps returns the step that keeps the structs of a pod template which the intent empties.
 //
 // The API server's merge drops a struct when it removes the struct's last field, even if the apply asks for {}. A second
@@ -71,7 +69,7 @@ func (s *liveState) isStruct(path fieldpath.Path) bool {
 
 // emptyObjects returns those of the given fields that lie in the pod template, and for which the intent has {}.
 func emptyObjects(intent *ownership.Intent, fields *fieldpath.Set) (paths []fieldpath.Path) {
-	for _, path := range managedfields.LeavesWithin(fields, templatePath) {
+	for _, path := range managedfields.LeavesWithin(fields, ownership.PodTemplatePath) {
 		value, _ := intent.Value(path)
 		if object, isObject := value.(map[string]any); isObject && len(object) == 0 {
 			paths = append(paths, path)
@@ -144,7 +142,7 @@ func isAddedEmptyStruct(desired, live map[string]any, path fieldpath.Path) bool 
 func haveSamePods(a, b map[string]any) bool {
 	var templates [2]corev1.PodTemplateSpec
 	for i, object := range []map[string]any{a, b} {
-		content, _ := ownership.ValueAt(object, templatePath).(map[string]any)
+		content, _ := ownership.ValueAt(object, ownership.PodTemplatePath).(map[string]any)
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, &templates[i]); err != nil {
 			return false
 		}

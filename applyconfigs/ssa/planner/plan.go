@@ -23,7 +23,7 @@ type Plan struct {
 	Steps []*ownership.Intent
 	// Conflicts are the conflicting fields with their owners, sorted. Unless the plan is blocked, they are yielded.
 	Conflicts []ownership.Conflict
-	// Blocked is set if the conflicts prevent every apply.
+	// Blocked is set if no apply may be sent. The planner blocks a plan only for its conflicts, but a caller may block one without any.
 	Blocked bool
 	// Difference is the difference between Live and Target.
 	Difference ownership.Difference

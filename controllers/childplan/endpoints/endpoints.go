@@ -237,14 +237,12 @@ func hasOutdatedPods(intent *ownership.Intent, deployment *appsv1.Deployment) (b
 	return difference.Untracked || ChangesPods(difference), nil
 }
 
-var templatePath = fieldpath.MakePathOrDie("spec", "template")
-
 // ChangesPods reports whether a difference changes the pod template of a Deployment, and so replaces its pods.
 func ChangesPods(difference ownership.Difference) (changes bool) {
 	difference.Changed.Union(difference.Extra).Iterate(func(path fieldpath.Path) {
 		// A manager that claims a part of a list item also owns its defaulted keys.
 		if !changes {
-			changes = managedfields.IsWithin(path, templatePath) && !ownership.IsKey(path)
+			changes = managedfields.IsWithin(path, ownership.PodTemplatePath) && !ownership.IsKey(path)
 		}
 	})
 	return changes
@@ -253,7 +251,7 @@ func ChangesPods(difference ownership.Difference) (changes bool) {
 // changesPortsOrLabels reports whether a difference can affect how a Service finds the pods. It saves the merge for nearly all edits.
 func changesPortsOrLabels(difference ownership.Difference) (changes bool) {
 	difference.Changed.Union(difference.Extra).Iterate(func(path fieldpath.Path) {
-		if changes || !managedfields.IsWithin(path, templatePath) {
+		if changes || !managedfields.IsWithin(path, ownership.PodTemplatePath) {
 			return
 		}
 		changes = slices.ContainsFunc(path, func(element fieldpath.PathElement) bool {

@@ -10,10 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-var (
-	podTemplatePath = fieldpath.MakePathOrDie("spec", "template")
-	podMetadataPath = fieldpath.MakePathOrDie("spec", "template", "metadata")
-)
+var podMetadataPath = fieldpath.MakePathOrDie("spec", "template", "metadata")
 
 // HeldBack returns the pod fields that ending the conflicts of a Deployment deploys too: those that do not conflict, and whose
 // values the live template lacks. missing groups the fields without any live value into whole parts, such as a probe or a variable.
@@ -34,7 +31,7 @@ func HeldBack(intent *ownership.Intent, live ownership.Object, conflicts []owner
 		conflicting.Insert(c.AgainstPath)
 	}
 	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(live) // does not fail for an object that could be compared
-	fields = slices.DeleteFunc(managedfields.LeavesWithin(lacking.RecursiveDifference(conflicting), podTemplatePath), func(path fieldpath.Path) bool {
+	fields = slices.DeleteFunc(managedfields.LeavesWithin(lacking.RecursiveDifference(conflicting), ownership.PodTemplatePath), func(path fieldpath.Path) bool {
 		value, _ := intent.Value(path)
 		if value == "" && isOfVariable(path) {
 			// The API server does not store that value. A missing variable still counts, because its name is a field too.

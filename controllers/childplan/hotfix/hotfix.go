@@ -13,7 +13,7 @@ import (
 // Child is a child that the spec asks for.
 type Child struct {
 	// Row is the child's row of desired.Table.
-	Row *desired.Child
+	Row *desired.Row
 	// Live is the object in the cluster, typed or unstructured, or nil.
 	Live ownership.Object
 	// Desired is the desired state. A live child without it is taken to match the spec.

@@ -63,7 +63,7 @@ type optionalKinds struct {
 
 // optionalKind is the state of one kind in one namespace, or in all namespaces.
 type optionalKind struct {
-	*desired.Child
+	*desired.Row
 
 	namespace string
 	running   atomic.Pointer[child.Caches]
@@ -87,7 +87,7 @@ func newOptionalKinds(mgr ctrl.Manager, applications client.Reader, namespaces [
 		}
 		o.kinds[row.Kind] = map[string]*optionalKind{}
 		for _, namespace := range namespaces {
-			o.kinds[row.Kind][namespace] = &optionalKind{Child: row, namespace: namespace}
+			o.kinds[row.Kind][namespace] = &optionalKind{Row: row, namespace: namespace}
 		}
 	}
 	return o

@@ -69,7 +69,7 @@ func controllerOf(object client.Object) *metav1.OwnerReference {
 
 // handler enqueues the Applications that an object affects: the Application with the same name, the object's
 // controller, and the Applications whose spec asks for a child with that name.
-func (o *owners) handler(row *desired.Child) handler.EventHandler {
+func (o *owners) handler(row *desired.Row) handler.EventHandler {
 	if !row.Renamable {
 		return &handler.EnqueueRequestForObject{}
 	}
@@ -94,7 +94,7 @@ func (o *owners) handler(row *desired.Child) handler.EventHandler {
 }
 
 // FormerName returns the name of a child that the Application still has under a name other than the one in the spec, or "".
-func (s *Set) FormerName(ctx context.Context, app *v1alpha1.Application, row *desired.Child) string {
+func (s *Set) FormerName(ctx context.Context, app *v1alpha1.Application, row *desired.Row) string {
 	kind := row.Kind.GroupVersion().WithKind(row.Kind.Kind + "List")
 	typed, _ := s.owners.scheme.New(kind) // the caches have been started with this scheme
 	own, _ := typed.(client.ObjectList)

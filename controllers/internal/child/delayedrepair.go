@@ -45,7 +45,7 @@ func (d *delayedRepairs) observe(result *outcome.Result, last syncState) {
 	}
 	earlier := d.explained
 	d.explained = nil
-	hasNothingToWaitFor := result.InSync() && !slices.ContainsFunc(result.Conflicts, isOfHotfix)
+	hasNothingToWaitFor := result.InSync() && !slices.ContainsFunc(result.Conflicts, ownership.Conflict.IsHotfix)
 	if hasNothingToWaitFor || result.Difference.Untracked {
 		return
 	}
@@ -93,17 +93,13 @@ func (d *delayedRepairs) among(changed *fieldpath.Set, result *outcome.Result) *
 
 func (d *delayedRepairs) isEmpty() bool { return len(d.explained) == 0 && len(d.undone) == 0 }
 
-func isOfHotfix(c ownership.Conflict) bool {
-	return c.Owner().IsOneTime() || c.Owner() == managedfields.ScaledToZero
-}
-
 // conflictingFields returns the fields that conflict, and the fields of the spec that those exclude.
 func conflictingFields(conflicts []ownership.Conflict) (ofHotfixes, ofControllers *fieldpath.Set) {
 	ofHotfixes = fieldpath.NewSet()
 	ofControllers = fieldpath.NewSet()
 	for _, c := range conflicts {
 		fields := ofControllers
-		if isOfHotfix(c) {
+		if c.IsHotfix() {
 			fields = ofHotfixes
 		}
 		fields.Insert(c.Path)

@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa/applybody"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Protect puts the keep annotations of deployment tools on live objects, and takes objects out of kubectl's ApplySet. It
@@ -22,7 +23,7 @@ import (
 func (w *Writer) Protect(ctx context.Context, protections []deploytools.Protection, inApplySet []*unstructured.Unstructured) error {
 	for _, object := range inApplySet {
 		if err := w.leaveApplySet(ctx, object); err != nil {
-			return fmt.Errorf("removing the label %s from %s: %w", deploytools.ApplySetLabel, nameOf(object), err)
+			return fmt.Errorf("removing the label %s from %s: %w", deploytools.ApplySetLabel, words.Reference(object), err)
 		}
 	}
 	var objects []*unstructured.Unstructured
@@ -34,7 +35,7 @@ func (w *Writer) Protect(ctx context.Context, protections []deploytools.Protecti
 	for _, object := range objects {
 		own := slices.DeleteFunc(slices.Clone(protections), func(p deploytools.Protection) bool { return p.Object != object || p.InSpec })
 		if err := w.protect(ctx, object, own); err != nil {
-			return fmt.Errorf("protecting %s from deletion by its deployment tool: %w", nameOf(object), err)
+			return fmt.Errorf("protecting %s from deletion by its deployment tool: %w", words.Reference(object), err)
 		}
 	}
 	return nil
@@ -61,7 +62,7 @@ func (w *Writer) protect(ctx context.Context, reviewed *unstructured.Unstructure
 		return err
 	}
 	if live.GetUID() != reviewed.GetUID() {
-		return fmt.Errorf("%s was re-created after the preview: repeat the command", nameOf(live))
+		return fmt.Errorf("%s was re-created after the preview: repeat the command", words.Reference(live))
 	}
 	if w.options.IsDryRun() && !adopt.EmptyMaps(live).Empty() {
 		return nil // a dry run cannot drop those claims, so its apply would conflict

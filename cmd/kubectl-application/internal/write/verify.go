@@ -27,7 +27,7 @@ func (p *patch) verify(response *unstructured.Unstructured) error {
 	before, planned, stored := p.live.Object["spec"], p.edited.Object["spec"], response.Object["spec"]
 	if path := discardedField(".spec", before, planned, stored); path != "" {
 		return fmt.Errorf("%s of %s has kept its value: the CustomResourceDefinition may lack the field, or %w",
-			printable.Text(path), nameOf(p.live), errDiscarded)
+			printable.Text(path), words.Reference(p.live), errDiscarded)
 	}
 	return nil
 }
@@ -43,10 +43,10 @@ func (p *patch) verifyClaims(response *unstructured.Unstructured) error {
 		m := entry.Manager
 		owner := words.Managers([]managedfields.Manager{m})
 		if left := before.Fields(m).Difference(planned.Fields(m)).Intersection(stored.Fields(m)); !left.Empty() {
-			return fmt.Errorf("%s of %s still belongs to %s: %w", firstPath(left), nameOf(p.live), owner, errDiscarded)
+			return fmt.Errorf("%s of %s still belongs to %s: %w", firstPath(left), words.Reference(p.live), owner, errDiscarded)
 		}
 		if missing := planned.Fields(m).Difference(before.Fields(m)).Difference(stored.Fields(m)); !missing.Empty() {
-			return fmt.Errorf("%s of %s was not assigned to %s: %w", firstPath(missing), nameOf(p.live), owner, errDiscarded)
+			return fmt.Errorf("%s of %s was not assigned to %s: %w", firstPath(missing), words.Reference(p.live), owner, errDiscarded)
 		}
 	}
 	return nil

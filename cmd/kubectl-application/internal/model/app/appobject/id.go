@@ -35,7 +35,7 @@ var Children = func() (objects []ID) {
 var All = append(slices.Clone(Children), Application, Status)
 
 // Row returns the child's row in desired.Table, or nil if the object is not a child.
-func (o ID) Row() *desired.Child {
+func (o ID) Row() *desired.Row {
 	if n := slices.Index(Children, o); n >= 0 {
 		return desired.Table[n]
 	}

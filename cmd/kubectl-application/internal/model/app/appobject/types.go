@@ -36,7 +36,7 @@ func SchemaOf(gvk schema.GroupVersionKind) *typed.TypedValue {
 }
 
 func typesOf(gvk schema.GroupVersionKind) apimanagedfields.TypeConverter {
-	if gvk.Group == v1alpha1.GroupName || slices.ContainsFunc(desired.Table, func(c *desired.Child) bool { return c.Kind.GroupVersionKind == gvk }) {
+	if gvk.Group == v1alpha1.GroupName || slices.ContainsFunc(desired.Table, func(c *desired.Row) bool { return c.Kind.GroupVersionKind == gvk }) {
 		return operatorTypes()
 	}
 	return allTypes()

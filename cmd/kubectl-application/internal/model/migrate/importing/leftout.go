@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -14,6 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/migrate/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // LeftOut is an object that no Application adopts, so that its manifest is still needed.
@@ -40,7 +40,7 @@ func NotAdopted(plans []*Plan, all bool) []LeftOut {
 		for _, object := range objects {
 			if object != nil && !seen[keyOf(object)] && metav1.GetControllerOf(object) == nil && !isAPIServer(object) {
 				seen[keyOf(object)] = true
-				list = append(list, LeftOut{Object: object, Reference: ReferenceTo(object), Reason: reason})
+				list = append(list, LeftOut{Object: object, Reference: words.Reference(object), Reason: reason})
 			}
 		}
 	}
@@ -96,11 +96,6 @@ func (p *Plan) compareMetadata(app *v1alpha1.Application) {
 			}
 		}
 	}
-}
-
-// ReferenceTo names an object as TYPE/NAME.
-func ReferenceTo(object *unstructured.Unstructured) string {
-	return strings.ToLower(object.GetKind()) + "/" + object.GetName()
 }
 
 func keyOf(object *unstructured.Unstructured) string {

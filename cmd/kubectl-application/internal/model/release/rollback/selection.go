@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/platform/deploytools"
@@ -53,7 +54,7 @@ func (p *Plan) wantedTemplate(main string) (template, error) {
 	desired, live := templateOf(p.desired), templateOf(p.live) // copies
 	s.undoRenameOfMain(desired, live, main)
 
-	wanted := s.value(templatePath, versions{desired.at(templatePath), live.at(templatePath), p.ofRevision.at(templatePath)})
+	wanted := s.value(ownership.PodTemplatePath, versions{desired.at(ownership.PodTemplatePath), live.at(ownership.PodTemplatePath), p.ofRevision.at(ownership.PodTemplatePath)})
 	return templateOf(map[string]any{"spec": map[string]any{"template": wanted}}), s.err
 }
 

@@ -13,10 +13,9 @@ import (
 )
 
 var (
-	templatePath   = fieldpath.MakePathOrDie("spec", "template")
-	metadataPath   = field(templatePath, "metadata")
+	metadataPath   = field(ownership.PodTemplatePath, "metadata")
 	labelsPath     = field(metadataPath, "labels")
-	podPath        = field(templatePath, "spec")
+	podPath        = field(ownership.PodTemplatePath, "spec")
 	containersPath = field(podPath, "containers")
 )
 
@@ -30,7 +29,7 @@ type template map[string]any
 
 // templateOf returns a copy of the pod template in the content of a Deployment.
 func templateOf(deployment map[string]any) template {
-	t := template{"spec": map[string]any{"template": withoutDefaults(templatePath, ownership.ValueAt(deployment, templatePath))}}
+	t := template{"spec": map[string]any{"template": withoutDefaults(ownership.PodTemplatePath, ownership.ValueAt(deployment, ownership.PodTemplatePath))}}
 	// The API server copies serviceAccountName and its deprecated alias to each other.
 	pod := fieldsOf(t.at(podPath))
 	if alias := pod["serviceAccount"]; alias != nil && pod["serviceAccountName"] == nil {
@@ -50,7 +49,7 @@ func templateFrom(pods *corev1.PodTemplateSpec) (template, error) {
 func (t template) at(path fieldpath.Path) any { return ownership.ValueAt(map[string]any(t), path) }
 
 func (t template) changesTo(other template) []change {
-	return changesBetween(templatePath, t.at(templatePath), other.at(templatePath))
+	return changesBetween(ownership.PodTemplatePath, t.at(ownership.PodTemplatePath), other.at(ownership.PodTemplatePath))
 }
 
 // isEmptyStruct reports whether a value is an object that contains nothing but empty objects.
