@@ -12,12 +12,12 @@ import (
 
 // migrateWhileStopped follows "With the service stopped" with two commits.
 func migrateWhileStopped(j *journey, by tool) {
-	const page, heading = "deploy/docs/release.md", "### With the service stopped"
+	const page, heading = "deploy/docs/migration.md", "## With the service stopped"
 	edits, err := manual.Manifests(page, heading)
 	j.Expect(err).NotTo(HaveOccurred())
 	migrate, err := manual.Script(page, heading)
 	j.Expect(err).NotTo(HaveOccurred())
-	job, err := manual.Manifest(page, "## Running a migration")
+	job, err := manual.Manifest(page, "# Running a migration")
 	j.Expect(err).NotTo(HaveOccurred())
 	t := j.newTerminal("kubectl ", "kubectl --namespace="+j.namespace+" ")
 	j.Expect(os.WriteFile(filepath.Join(t.folder, "migrate.yaml"), []byte(job), 0o600)).To(Succeed())

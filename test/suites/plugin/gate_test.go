@@ -12,25 +12,30 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-const gateRole = "application-gated-release"
-
 // gatedJob runs the manual's job with its gate, under the sample Role for that.
 type gatedJob struct{ reader }
 
 func newGatedJob(ctx context.Context, fields string) *gatedJob {
 	GinkgoHelper()
-	bindSampleRole(ctx, gateRole)
+	binding := strings.NewReplacer("shop", namespace, "deploy/", "../../../deploy/").Replace(manualScript("## In a CI pipeline"))
+	bound := paste(ctx, binding)
+	Expect(bound.code).To(BeZero(), bound.stderr)
+	Eventually(ctx, func() int {
+		return kubectl(ctx, "", "auth", "can-i", "list", "pods", "--as="+pipelineAccount(), "--namespace="+namespace).code
+	}).Should(BeZero())
+
 	job := &gatedJob{reader{folder: GinkgoT().TempDir()}}
 	job.expectRelease(ctx, fields)
 	return job
 }
 
+func pipelineAccount() string { return "system:serviceaccount:" + namespace + ":ci" }
+
 // try edits the file, and runs the job.
 func (j *gatedJob) try(ctx context.Context, fields string) result {
 	GinkgoHelper()
 	j.edit("spec: {" + fields + "}")
-	script := manualScript("### Stop a blocked release before the apply") + " --stable-for=0"
-	r := paste(ctx, "cd '"+j.folder+"'\n"+`kubectl() { command kubectl "$@" --as=`+gateRole+" --namespace="+namespace+"; }\n"+script)
+	r := paste(ctx, "cd '"+j.folder+"'\n"+`kubectl() { command kubectl "$@" --as=`+pipelineAccount()+" --namespace="+namespace+"; }\n"+manualJob())
 	Expect(r.stderr).NotTo(MatchRegexp(permissionWarning))
 	return r
 }

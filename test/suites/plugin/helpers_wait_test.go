@@ -58,19 +58,31 @@ func setPodStatus(ctx context.Context, image, recording string, at time.Time, ch
 	}
 }
 
-// runManualJob runs the CI job of the manual in a directory whose app.yaml has the spec. To be quick, it watches
+// runManualJob runs the manual's CI job without the gate, in a directory whose app.yaml has the spec. To be quick, it watches
 // the new pods for only a second.
 func runManualJob(ctx context.Context, spec string) result {
 	GinkgoHelper()
-	return runWithFile(ctx, manualScript("## In a CI pipeline")+" --stable-for=1s", spec)
+	return runWithFile(ctx, manualScript("### Without the gate")+" --logs --stable-for=1s", spec)
 }
 
 // manualScript returns the first shell block below a heading of the page on releases.
 func manualScript(heading string) string {
 	GinkgoHelper()
-	script, err := manual.Script("deploy/docs/release.md", heading)
+	return scriptsOf("deploy/docs/release.md", heading)[0]
+}
+
+// manualJob returns the manual's CI job with its gate. To be quick, it does not watch the new pods.
+func manualJob() string {
+	GinkgoHelper()
+	return scriptsOf("deploy/docs/release.md", "## In a CI pipeline")[1] + " --stable-for=0"
+}
+
+// scriptsOf returns the shell blocks below a heading of a page.
+func scriptsOf(page, heading string) []string {
+	GinkgoHelper()
+	scripts, err := manual.Scripts(page, heading)
 	Expect(err).NotTo(HaveOccurred())
-	return script
+	return scripts
 }
 
 // runWithFile runs a script in a directory whose app.yaml has the spec.

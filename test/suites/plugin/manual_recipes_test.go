@@ -17,6 +17,7 @@ import (
 const (
 	conflictsPage = "deploy/docs/conflicts.md"
 	rollbackPage  = "deploy/docs/rollback.md"
+	migrationPage = "deploy/docs/migration.md"
 	onCallRole    = "application-on-call"
 )
 
@@ -119,9 +120,9 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 
 		It("running a migration, which fails until the conflict has ended", func(ctx SpecContext) {
 			r.flags = nil // the Role has no rights on Jobs
-			job := blocksOf("deploy/docs/release.md", "## Running a migration")[0].YAML
+			job := blocksOf(migrationPage, "# Running a migration")[0].YAML
 			Expect(os.WriteFile(filepath.Join(r.folder, "migrate.yaml"), []byte(job), 0o600)).To(Succeed())
-			script := manualScript("## Running a migration")
+			script := scriptsOf(migrationPage, "# Running a migration")[0]
 			r.edit("spec: {image: 'shop:1.1'}")
 			r.run(ctx, "! {\n"+script+"\n}")
 
@@ -132,7 +133,7 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 
 		It("keeping it under Flux", func(ctx SpecContext) {
 			mustKubectl(ctx, "label", "appl/web", "kustomize.toolkit.fluxcd.io/name=shop")
-			blocks := blocksOf(conflictsPage, "## With Argo CD or Flux")
+			blocks := blocksOf("deploy/docs/reference/conflicts.md", "## Keep a hotfix until it is in Git")
 			r.follow(ctx, blocks[0])
 
 			By("syncing before the commit")

@@ -95,7 +95,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 	})
 
 	It("is stopped by the manual's gate, which lets the corrected file through", func(ctx SpecContext) {
-		gate := strings.TrimSpace(manualScript("### Stop a blocked release before the apply")) + " --stable-for=0"
+		gate := manualJob()
 		Expect(runWithFile(ctx, gate, running).code).To(BeZero())
 		Expect(runWithFile(ctx, "kubectl application diff -f app.yaml", running).code).To(BeZero())
 		scale(ctx, "kubectl", 2)

@@ -111,18 +111,18 @@ var _ = Describe("While the Deployment is scaled to zero,", withControllers, fun
 	})
 })
 
-const offlineMigration = "### With the service stopped"
+const offlineMigration = "## With the service stopped"
 
 var _ = DescribeTable("The manual's migration with the service stopped passes the gate, and starts no old pod,", withControllers,
 	func(ctx SpecContext, count string) {
-		const page = "deploy/docs/release.md"
+		const page = migrationPage
 		edits := blocksOf(page, offlineMigration)
 		scripts, err := manual.Scripts(page, offlineMigration)
 		Expect(err).NotTo(HaveOccurred())
 		migrate, start := scripts[0], scripts[1]
-		gate := manualScript("### Stop a blocked release before the apply") + " --stable-for=0"
+		gate := manualJob()
 		r := &reader{folder: GinkgoT().TempDir()}
-		job := blocksOf(page, "## Running a migration")[0].YAML
+		job := blocksOf(page, "# Running a migration")[0].YAML
 		Expect(os.WriteFile(filepath.Join(r.folder, "migrate.yaml"), []byte(job), 0o600)).To(Succeed())
 		r.release(ctx, "spec: {image: 'shop:1.0', "+count+"}")
 
