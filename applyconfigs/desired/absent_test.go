@@ -25,8 +25,8 @@ func TestChildrenOmitServerDefaults(t *testing.T) {
 			{Name: "POD", ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.name"}}},
 			{Name: "CPU", ValueFrom: &corev1.EnvVarSource{ResourceFieldRef: &corev1.ResourceFieldSelector{Resource: "limits.cpu"}}},
 		},
-		LivenessProbe:  &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(8080)}}},
-		ReadinessProbe: &corev1.Probe{ProbeHandler: corev1.ProbeHandler{GRPC: &corev1.GRPCAction{Port: 8080}}},
+		LivenessProbe:  &corev1.Probe{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(8080)}},
+		ReadinessProbe: &corev1.Probe{GRPC: &corev1.GRPCAction{Port: 8080}},
 	})
 	defaulted := []string{
 		// Metadata and status
@@ -132,9 +132,8 @@ func TestSelectorMatchesPods(t *testing.T) {
 func TestEncodingErrorNamesContainerAndApplication(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{
 		Image: "i",
-		LivenessProbe: &corev1.Probe{ProbeHandler: corev1.ProbeHandler{
-			TCPSocket: &corev1.TCPSocketAction{Port: intstr.IntOrString{Type: 9}},
-		}},
+		LivenessProbe: &corev1.Probe{
+			TCPSocket: &corev1.TCPSocketAction{Port: intstr.IntOrString{Type: 9}}},
 	})
 	deployment, err := desired.Deployment(app)
 	if deployment != nil || err == nil {

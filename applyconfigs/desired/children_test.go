@@ -21,11 +21,11 @@ import (
 
 // everyShortField returns an Application that sets the short fields of the main container, the replicas and the Service.
 func everyShortField() *v1alpha1.Application {
-	probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(80)}}}
+	probe := &corev1.Probe{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(80)}}
 	return application(v1alpha1.ApplicationSpec{
 		Image: "web:1", ImagePullPolicy: corev1.PullAlways, Command: []string{"serve"}, Args: []string{"--all"},
 		Env:           []v1alpha1.EnvVar{{Name: "A", Value: new("a")}},
-		EnvFrom:       []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "s"}}}},
+		EnvFrom:       []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{Name: "s"}}},
 		Resources:     &corev1.ResourceRequirements{Limits: corev1.ResourceList{"cpu": resource.MustParse("1")}},
 		LivenessProbe: probe, ReadinessProbe: probe, StartupProbe: probe,
 		Replicas: new(int32(3)), Port: new(int32(8080)), Expose: v1alpha1.ExposeClusterIP,
@@ -142,7 +142,7 @@ func TestShortFieldThatContradictsPartialObjectIsRejected(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			app := everyShortField()
 			app.Spec.Env = []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
-			app.Spec.LivenessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(80)}}}
+			app.Spec.LivenessProbe = &corev1.Probe{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(80)}}
 			_, err := desired.Build(childTypes, withPartials(t, app, c.deployment, c.service))
 			var got string
 			if err != nil {

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -32,8 +31,8 @@ func readApplication(t *testing.T, file string) *v1alpha1.Application {
 // application returns an Application with the given spec.
 func application(spec v1alpha1.ApplicationSpec) *v1alpha1.Application {
 	return &v1alpha1.Application{
-		ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop", UID: "6f0e9d7c-7a0b-4c56-9a43-0d6b8b7d1c11"},
-		Spec:       spec,
+		Name: "web", Namespace: "shop", UID: "6f0e9d7c-7a0b-4c56-9a43-0d6b8b7d1c11",
+		Spec: spec,
 	}
 }
 

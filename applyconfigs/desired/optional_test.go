@@ -83,7 +83,7 @@ func TestRouteIsJudgedByCurrentStatusEntriesInAnyOrder(t *testing.T) {
 		"two incomplete acceptances":                          {[]entry{{"public", current, yes, unknown}, {"public", current, unknown, yes}}, pending},
 		"a current acceptance only for another Gateway":       {[]entry{{"other", current, yes, yes}, {"public", stale, yes, yes}}, pending},
 	} {
-		route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Generation: current}}
+		route := &gatewayv1.HTTPRoute{Generation: current}
 		route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "public"}}
 		for n, e := range c.entries {
 			route.Status.Parents = append(route.Status.Parents, gatewayv1.RouteParentStatus{

@@ -109,7 +109,7 @@ func TestUnownedReturnsFieldsWithoutOwnerOutsideTheIntent(t *testing.T) {
 				pod.HostNetwork, pod.NodeSelector, pod.DNSPolicy, pod.SchedulerName = true, map[string]string{"disk": "fast"}, corev1.DNSClusterFirst, "theirs"
 				app := &pod.Containers[0]
 				app.Command, app.TerminationMessagePath, app.LivenessProbe.PeriodSeconds = []string{"old"}, "/dev/termination-log", 10
-				app.ReadinessProbe = &corev1.Probe{PeriodSeconds: 10, ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"b"}}}}
+				app.ReadinessProbe = &corev1.Probe{PeriodSeconds: 10, Exec: &corev1.ExecAction{Command: []string{"b"}}}
 			}),
 			desired:   container("image: web:1"),
 			defaulted: newHistory(t).apply(us.Name, podSpec("dnsPolicy: ClusterFirst, schedulerName: default-scheduler, containers: [{name: app, image: web:1, terminationMessagePath: /dev/termination-log}]")).live(),

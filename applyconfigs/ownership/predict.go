@@ -119,9 +119,7 @@ func (i *Intent) ownersForApply(live Object, object *typed.TypedValue) (managedf
 		return nil, fmt.Errorf("merging %s: %w", i.kind.gvk.Kind, err)
 	}
 	entry := managedfields.Entry{
-		Manager: managedfields.Manager{
-			Name: managedfields.BeforeFirstApply, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: i.manager.Subresource,
-		},
+		Name: managedfields.BeforeFirstApply, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: i.manager.Subresource,
 		APIVersion: string(i.version()),
 		Fields:     fieldpath.NewSet(),
 	}

@@ -130,7 +130,7 @@ func TestRewriteChangesOnlySelectedClaims(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{ManagedFields: tc.entries}}
+			live := &appsv1.Deployment{ManagedFields: tc.entries}
 			before := live.DeepCopy()
 			rewrite, err := NewRewrite(live)
 			if err != nil {
@@ -148,11 +148,11 @@ func TestRewriteChangesOnlySelectedClaims(t *testing.T) {
 }
 
 func TestDropReturnsAffectedManagers(t *testing.T) {
-	live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{
+	live := &appsv1.Deployment{ManagedFields: []metav1.ManagedFieldsEntry{
 		entry("kubectl", updated, "scale", replicasOnly), entry(us.Name, applied, "", replicasOnly),
 		entry("helm", applied, "", replicasOnly), entry("idle", applied, "", imageOnly),
 		entry("kubectl", updated, "scale", replicasOnly), // a duplicate entry, which a scale to the same count leaves
-	}}}
+	}}
 	rewrite, err := NewRewrite(live)
 	if err != nil {
 		t.Fatal(err)

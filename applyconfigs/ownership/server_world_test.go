@@ -61,7 +61,7 @@ func startServer(t testing.TB) server {
 	if s.dynamic, err = dynamic.NewForConfig(config); err != nil {
 		t.Fatal(err)
 	}
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}
+	ns := &corev1.Namespace{Name: namespace}
 	if _, err := s.clients.CoreV1().Namespaces().Create(ctx, ns, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -200,8 +200,8 @@ func scale(manager string, replicas int32) step {
 	return func(w *testObject) {
 		w.t.Helper()
 		body := &autoscalingv1.Scale{
-			ObjectMeta: metav1.ObjectMeta{Name: w.name, Namespace: namespace},
-			Spec:       autoscalingv1.ScaleSpec{Replicas: replicas},
+			Name: w.name, Namespace: namespace,
+			Spec: autoscalingv1.ScaleSpec{Replicas: replicas},
 		}
 		w.must(w.clients.AppsV1().Deployments(namespace).UpdateScale(w.t.Context(), w.name, body, metav1.UpdateOptions{FieldManager: manager}))
 	}

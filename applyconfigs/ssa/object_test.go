@@ -70,9 +70,9 @@ func typedStatefulSet() *appsv1.StatefulSet {
 		Replicas: new(int32(0)),
 		Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 			Containers: []corev1.Container{{Name: "app", Resources: corev1.ResourceRequirements{Limits: corev1.ResourceList{}}}},
-			Volumes:    []corev1.Volume{{Name: "tmp", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}},
+			Volumes:    []corev1.Volume{{Name: "tmp", EmptyDir: &corev1.EmptyDirVolumeSource{}}},
 		}},
-		VolumeClaimTemplates: []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data"}}},
+		VolumeClaimTemplates: []corev1.PersistentVolumeClaim{{Name: "data"}},
 	}}
 }
 
@@ -96,11 +96,9 @@ func TestFromObjectKeepsOnlyTheValuesThatAreSet(t *testing.T) {
 			&corev1.Secret{Data: map[string][]byte{"a": nil, "b": []byte("b")}, StringData: map[string]string{"c": "", "d": "\xff"}},
 			`apiVersion: v1, kind: Secret, data: {a: "", b: Yg==, d: /w==}, stringData: {c: ""}`},
 		{"the status and the server's metadata go", &corev1.Namespace{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: "a", UID: "1", ResourceVersion: "2", Generation: 3, CreationTimestamp: moment, DeletionTimestamp: &moment,
-				DeletionGracePeriodSeconds: new(int64(0)), ManagedFields: []metav1.ManagedFieldsEntry{{Manager: "m"}},
-				Labels: map[string]string{"a": ""}, Finalizers: []string{"f"},
-			},
+			Name: "a", UID: "1", ResourceVersion: "2", Generation: 3, CreationTimestamp: moment, DeletionTimestamp: &moment,
+			DeletionGracePeriodSeconds: new(int64(0)), ManagedFields: []metav1.ManagedFieldsEntry{{Manager: "m"}},
+			Labels: map[string]string{"a": ""}, Finalizers: []string{"f"},
 			Status: corev1.NamespaceStatus{Phase: corev1.NamespaceActive},
 		}, `apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {a: ""}, finalizers: [f]}`},
 		{"zero values with their own encoding go", &specimen{Ignored: "x"}, specimenKind},
@@ -151,7 +149,7 @@ func TestFromObjectReturnsNilForNil(t *testing.T) {
 }
 
 func TestFromObjectUsesTheTypeMetaIfTheSchemeHasSeveralVersions(t *testing.T) {
-	config, err := ssa.FromObject(specimenScheme(t, "v1", "v2"), &specimen{TypeMeta: metav1.TypeMeta{APIVersion: "example.com/v2", Kind: "Specimen"}})
+	config, err := ssa.FromObject(specimenScheme(t, "v1", "v2"), &specimen{APIVersion: "example.com/v2", Kind: "Specimen"})
 	if got, _ := json.Marshal(config); err != nil || !strings.Contains(string(got), "example.com/v2") {
 		t.Errorf("got %s and the error %v, want version v2", got, err)
 	}

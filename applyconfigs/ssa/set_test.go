@@ -21,7 +21,7 @@ import (
 
 // ownerNamed returns an owner as the fake client stores it, without a UID.
 func ownerNamed(name string) client.Object {
-	return &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, ResourceVersion: "1", Generation: 7}}
+	return &corev1.ServiceAccount{Namespace: "shop", Name: name, ResourceVersion: "1", Generation: 7}
 }
 
 func configMapsNamed(names ...string) (children []runtime.ApplyConfiguration) {
@@ -33,7 +33,7 @@ func configMapsNamed(names ...string) (children []runtime.ApplyConfiguration) {
 
 func TestApplySetWorksOnTheFakeClient(t *testing.T) {
 	c := fake.NewClientBuilder().WithReturnManagedFields().Build()
-	old := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "c"}, Data: map[string]string{"key": "old"}}
+	old := &corev1.ConfigMap{Namespace: "shop", Name: "c", Data: map[string]string{"key": "old"}}
 	must(t, c.Create(t.Context(), old, client.FieldOwner("old")))
 	applier := &ssa.Applier{Client: c, FieldManager: fieldManager}
 	o := ssa.Options{Adopt: true, FormerManagers: []string{"old"}, Prune: []client.ObjectList{&corev1.ConfigMapList{}}}

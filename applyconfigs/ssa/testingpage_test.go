@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
@@ -30,7 +29,7 @@ func TestExistingChildInTheFakeClientNeedsBothStepsOfThePage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			owner := ownerNamed("owner")
-			child := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "settings"}, Data: map[string]string{"key": "old"}}
+			child := &corev1.ConfigMap{Namespace: "shop", Name: "settings", Data: map[string]string{"key": "old"}}
 			if c.hasReference {
 				must(t, controllerutil.SetControllerReference(owner, child, scheme.Scheme))
 			}

@@ -53,7 +53,7 @@ func TestMetricsRequireAuthorization(t *testing.T) {
 		}
 	}))
 	defer api.Close()
-	filter, err := newMetricsFilter(&rest.Config{Host: api.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())
+	filter, err := newMetricsFilter(&rest.Config{Host: api.URL, ContentType: "application/json"}, api.Client())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +157,7 @@ func TestRecentlyAuthorizedClientGetsMetricsWhileAllTokenReviewSlotsAreInUse(t *
 // newScraper returns a function that requests the metrics with a token, and returns the status code.
 func newScraper(t *testing.T, api *httptest.Server) func(ctx context.Context, token string) int {
 	t.Helper()
-	filter, err := newMetricsFilter(&rest.Config{Host: api.URL, QPS: -1, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())
+	filter, err := newMetricsFilter(&rest.Config{Host: api.URL, QPS: -1, ContentType: "application/json"}, api.Client())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 )
@@ -195,7 +194,7 @@ func judge(t *testing.T, story endpointsStory) sets.Set[harm] {
 
 // maintenancePod belongs to another workload, and is always available.
 var maintenancePod = corev1.PodTemplateSpec{
-	ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": "maintenance", "role": "standby"}},
+	Labels: map[string]string{"app": "maintenance", "role": "standby"},
 	Spec: corev1.PodSpec{Containers: []corev1.Container{
 		{Name: "maintenance", Args: []string{"80"}, Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 80}}},
 	}},

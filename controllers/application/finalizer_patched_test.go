@@ -27,7 +27,7 @@ func TestFinalizerAddedByPatchIsRecognized(t *testing.T) {
 		{"the entry has no fields", []string{v1alpha1.Finalizer}, metav1.ManagedFieldsEntry{Manager: v1alpha1.FieldManagerFinalizer, Operation: update}, false},
 		{"the finalizer was removed", nil, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, held), false},
 	} {
-		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Finalizers: c.finalizers, ManagedFields: []metav1.ManagedFieldsEntry{c.entry}}}
+		app := &v1alpha1.Application{Finalizers: c.finalizers, ManagedFields: []metav1.ManagedFieldsEntry{c.entry}}
 		if got := hasPatchedFinalizer(app); got != c.want {
 			t.Errorf("%s: %t", c.name, got)
 		}

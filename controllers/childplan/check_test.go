@@ -62,7 +62,7 @@ func invalid(c *childplan.Child)    { c.Stuck, c.Invalid = true, true }
 // foreign replaces a child by an object without an owner.
 func foreign(labels map[string]string) func(*childplan.Child) {
 	return func(c *childplan.Child) {
-		c.Child, c.Foreign = endpoints.Child{Stuck: true}, &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "web", Labels: labels}}
+		c.Child, c.Foreign = endpoints.Child{Stuck: true}, &metav1.PartialObjectMetadata{Name: "web", Labels: labels}
 	}
 }
 

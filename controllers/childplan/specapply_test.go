@@ -30,7 +30,7 @@ func afterHotfix() Decider {
 	app.Spec.HotfixPolicy = v1alpha1.HotfixAbsorb
 	live := fixture.Deployment()
 	live.ManagedFields = []metav1.ManagedFieldsEntry{operator, edited}
-	return Decider{Input: Input{App: app, Row: desired.Table[0], Types: applyconfigurations.NewTypeConverter(scheme.Scheme), Live: live}}
+	return Decider{App: app, Row: desired.Table[0], Types: applyconfigurations.NewTypeConverter(scheme.Scheme), Live: live}
 }
 
 func withPostponedPatch(p Decider) Decider {

@@ -122,7 +122,7 @@ func (b *testbed) createLabelled(ctx context.Context, n int, args []string) erro
 		name := fmt.Sprint("other-", i)
 		labels := v1alpha1.SelectorLabels(name)
 		if err := b.Client.Create(ctx, &appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name, Labels: labels},
+			Namespace: b.namespace, Name: name, Labels: labels,
 			Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: corev1.PodTemplateSpec{
 				ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "a", Args: args}}},
 			}},

@@ -105,7 +105,7 @@ func (l *load) populate(ctx context.Context) (err error) {
 	if _, err := l.DenyApplicationDeletion(ctx, terminating.namespace); err != nil {
 		return err
 	}
-	if err := l.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: terminating.namespace}}); err != nil {
+	if err := l.Client.Delete(ctx, &corev1.Namespace{Name: terminating.namespace}); err != nil {
 		return err
 	}
 	return l.waitUntilIdle(ctx)

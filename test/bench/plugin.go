@@ -98,7 +98,7 @@ func (b *testbed) contest(ctx context.Context, count int) error {
 		return err
 	}
 	for i := range count {
-		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: fmt.Sprint("web-", i)}}
+		deployment := &appsv1.Deployment{Namespace: b.namespace, Name: fmt.Sprint("web-", i)}
 		patch := client.RawPatch(types.StrategicMergePatchType, []byte(conflictingPatches[i%len(conflictingPatches)]))
 		if err := b.Client.Patch(ctx, deployment, patch, client.FieldOwner("kubectl-edit")); err != nil {
 			return err

@@ -43,7 +43,7 @@ func TestOperatorWithALaggingCacheLosesNothing(t *testing.T) {
 	for seed := range seeds {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
-			random, space := rand.New(rand.NewPCG(uint64(seed), 0)), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "lag-"}}
+			random, space := rand.New(rand.NewPCG(uint64(seed), 0)), &corev1.Namespace{GenerateName: "lag-"}
 			w := &tenancy{t: t, replay: replay{edits: sets.New[string](), deletions: sets.New[types.UID]()}}
 			w.must(admin.Create(t.Context(), space))
 			w.namespace = space.Name

@@ -46,9 +46,9 @@ func (r recordingTransport) RoundTrip(request *http.Request) (*http.Response, er
 func newFamily(t *testing.T) *family {
 	t.Helper()
 	recordInputs()
-	f, space := &family{t: t}, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "family-"}}
+	f, space := &family{t: t}, &corev1.Namespace{GenerateName: "family-"}
 	f.must(admin.Create(t.Context(), space))
-	f.owner = &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: space.Name, Name: "owner"}}
+	f.owner = &corev1.ServiceAccount{Namespace: space.Name, Name: "owner"}
 	f.must(admin.Create(t.Context(), f.owner))
 	recorded := rest.CopyConfig(config)
 	recorded.Wrap(func(next http.RoundTripper) http.RoundTripper { return recordingTransport{next, &f.writes} })

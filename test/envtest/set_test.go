@@ -56,8 +56,8 @@ func TestApplySetCreatesUpdatesAndPrunes(t *testing.T) {
 }
 
 func TestOwnerRefusesObjectsThatItDoesNotControl(t *testing.T) {
-	other := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "other", UID: "other"}}
-	earlier := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "owner", UID: "earlier"}}
+	other := &corev1.ServiceAccount{Name: "other", UID: "other"}
+	earlier := &corev1.ServiceAccount{Name: "owner", UID: "earlier"}
 	for name, c := range map[string]struct {
 		controller                  client.Object
 		terminating, adopt, adopted bool
@@ -162,7 +162,7 @@ func TestApplySetLeavesTerminatingObjectsAlone(t *testing.T) {
 func TestClusterScopedOwnerHasChildrenAnywhere(t *testing.T) {
 	f, o := newFamily(t), pruneConfigMaps()
 	name := f.owner.GetNamespace()
-	f.owner = &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name + "-owner"}}
+	f.owner = &rbacv1.ClusterRole{Name: name + "-owner"}
 	f.create(rival, f.owner)
 	o.Prune = append(o.Prune, &rbacv1.ClusterRoleList{})
 	children := setOf(corev1ac.ConfigMap("a", name), rbacv1ac.ClusterRole(name).WithNamespace("ignored"))

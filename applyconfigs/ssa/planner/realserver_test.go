@@ -54,7 +54,7 @@ func startServer(t *testing.T) freshServer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := clients.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}}, metav1.CreateOptions{}); err != nil {
+	if _, err := clients.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{Name: "shop"}, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	resource := objects.Resource(appsv1.SchemeGroupVersion.WithResource("deployments")).Namespace("shop")

@@ -98,7 +98,7 @@ func TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt(t *testing.T) {
 	}
 
 	t.Run("a Service with consent", func(t *testing.T) {
-		service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationAdopt: app.Name}}}
+		service := &corev1.Service{Annotations: map[string]string{v1alpha1.AnnotationAdopt: app.Name}}
 		verdict := Of(service, app)
 		if verdict.Decision != Adopt {
 			t.Errorf("got decision %s with reason %q, want %s", verdict.Decision, verdict.Reason, Adopt)
@@ -110,7 +110,7 @@ func TestApplicationWritesOnlyObjectsThatItControlsOrMayAdopt(t *testing.T) {
 func TestAdoptionRequiresMatchingSelectorAndContainerName(t *testing.T) {
 	liveSelector := &metav1.LabelSelector{MatchLabels: map[string]string{"run": "catalog"}}
 	live := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Name: "web", Annotations: map[string]string{v1alpha1.AnnotationAdopt: "web"}},
+		Name: "web", Annotations: map[string]string{v1alpha1.AnnotationAdopt: "web"},
 		Spec: appsv1.DeploymentSpec{Selector: liveSelector, Template: corev1.PodTemplateSpec{
 			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy"}, {Name: "server"}}},
 		}},
@@ -152,7 +152,7 @@ func TestAdoptionRequiresMatchingSelectorAndContainerName(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: c.spec})
+			verdict := Of(live, &v1alpha1.Application{Name: "web", Spec: c.spec})
 			wantAdopted := len(c.wantReason) == 0
 			if got := verdict.MayTouch(); got != wantAdopted {
 				t.Errorf("MayTouch() of %+v = %t, want %t", verdict, got, wantAdopted)
@@ -173,7 +173,7 @@ func TestVerdictDoesNotAdviseCopyingSelectorWithoutMatchLabels(t *testing.T) {
 	live := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "run", Operator: metav1.LabelSelectorOpExists}},
 	}}}
-	verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}})
+	verdict := Of(live, &v1alpha1.Application{Name: "web"})
 	if verdict.MayTouch() {
 		t.Errorf("MayTouch() of %+v = true, want false", verdict)
 	}
@@ -190,7 +190,7 @@ func TestVerdictBeginsWithTheStepsOfAnAdoptionAndSuggestsNoDeletion(t *testing.T
 	const want = foreign + ` To have it adopted, set the Application's spec.selector to {"matchLabels":{"app":"web"}} and ` +
 		`spec.containerName to the one of ["proxy" "server"] that runs spec.image, and annotate the Deployment with application.mycompany.io/adopt=web. ` +
 		"Otherwise give the Application another name"
-	if got := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}}).Reason; got != want {
+	if got := Of(live, &v1alpha1.Application{Name: "web"}).Reason; got != want {
 		t.Errorf("reason:\ngot  %q\nwant %q", got, want)
 	}
 }
@@ -211,10 +211,10 @@ func TestVerdictNamesThePortNameThatKeepsThePods(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			app := &v1alpha1.Application{
-				ObjectMeta: metav1.ObjectMeta{Name: "web"},
-				Spec:       v1alpha1.ApplicationSpec{Port: new(int32(80)), PortName: c.portName},
+				Name: "web",
+				Spec: v1alpha1.ApplicationSpec{Port: new(int32(80)), PortName: c.portName},
 			}
-			live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: appsv1.DeploymentSpec{Selector: app.Selector()}}
+			live := &appsv1.Deployment{Name: "web", Spec: appsv1.DeploymentSpec{Selector: app.Selector()}}
 			live.Spec.Template.Spec.Containers = []corev1.Container{{Name: c.container, Ports: []corev1.ContainerPort{{Name: c.livePort, ContainerPort: 80}}}}
 			if c.hasConsent {
 				live.Annotations = map[string]string{v1alpha1.AnnotationAdopt: "web"}

@@ -42,7 +42,7 @@ func (s scriptedLists) Watch(options metav1.ListOptions) (watch.Interface, error
 
 func TestNewListReusesOnlyObjectsWithTheSameContent(t *testing.T) {
 	service := func(name, content string) corev1.Service {
-		return corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: name, ResourceVersion: "5"}, Spec: corev1.ServiceSpec{ExternalName: content}}
+		return corev1.Service{Name: name, ResourceVersion: "5", Spec: corev1.ServiceSpec{ExternalName: content}}
 	}
 	setType := func(object any) (any, error) {
 		changed := object.(*corev1.Service).DeepCopy()

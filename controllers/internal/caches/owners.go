@@ -75,7 +75,7 @@ func (o *owners) handler(row *desired.Row) handler.EventHandler {
 	}
 	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, object client.Object) []reconcile.Request {
 		request := func(name string) reconcile.Request {
-			return reconcile.Request{NamespacedName: client.ObjectKey{Namespace: object.GetNamespace(), Name: name}}
+			return reconcile.Request{Namespace: object.GetNamespace(), Name: name}
 		}
 		requests := []reconcile.Request{request(object.GetName())}
 		wanting := &v1alpha1.ApplicationList{}

@@ -12,7 +12,6 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/client-go/util/workqueue"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -93,7 +92,7 @@ func slowBy(duration time.Duration) func(reconcile.Request) time.Duration {
 }
 
 func request(namespace string, number int) reconcile.Request {
-	return reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: fmt.Sprint("app-", number)}}
+	return reconcile.Request{Namespace: namespace, Name: fmt.Sprint("app-", number)}
 }
 
 // resync adds requests as a start or a resync does.

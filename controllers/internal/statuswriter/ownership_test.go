@@ -35,7 +35,7 @@ func TestStatusOwnershipIsReadFromManagedFields(t *testing.T) {
 		{"only the spec has an owner after a wipe", []metav1.ManagedFieldsEntry{author}, true, false, true},
 		{"before-first-apply also owns the status", []metav1.ManagedFieldsEntry{own, wiped}, true, true, false},
 	} {
-		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{ManagedFields: c.entries}, Status: v1alpha1.ApplicationStatus{ObservedGeneration: 1}}
+		app := &v1alpha1.Application{ManagedFields: c.entries, Status: v1alpha1.ApplicationStatus{ObservedGeneration: 1}}
 		if got := isWiped(app); got != c.wiped {
 			t.Errorf("%s: wiped %t", c.name, got)
 		}

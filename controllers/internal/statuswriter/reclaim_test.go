@@ -50,7 +50,7 @@ func TestReclaimRestoresStatusOwnershipAfterManagedFieldsWereCleared(t *testing.
 		{"managedFields are empty", nil, nil},
 		{"an entry cannot be decoded", []metav1.ManagedFieldsEntry{wiped, {Manager: "odd"}}, nil},
 	} {
-		patch, err := reclaimPatch(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{ManagedFields: c.before}}, live)
+		patch, err := reclaimPatch(&v1alpha1.Application{ManagedFields: c.before}, live)
 		if err != nil || (patch == nil) != (c.want == nil) {
 			t.Errorf("%s: patch %s, %v", c.name, patch, err)
 		}

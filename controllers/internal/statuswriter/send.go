@@ -21,7 +21,7 @@ func (r *Reporter) applier() *ssa.Applier {
 
 // applyAt applies the status to one resourceVersion of the Application, or to any if the version is empty.
 func (r *Reporter) applyAt(ctx context.Context, app *v1alpha1.Application, mem *Memory, version string, steps []*ownership.Intent) error {
-	live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{UID: app.UID, ResourceVersion: version}}
+	live := &metav1.PartialObjectMetadata{UID: app.UID, ResourceVersion: version}
 	result, err := r.applier().Execute(ctx, &ssa.Plan{Live: live, Steps: steps}, ssa.Options{AfterWrite: r.CountApply})
 	if result.Action == ssa.Configured || outcome.IsStaleVersion(err) {
 		mem.outdated.Record(app.ResourceVersion, r.Clock.Now().Add(r.MaxCacheWait))

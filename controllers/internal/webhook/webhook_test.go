@@ -60,7 +60,7 @@ func TestWebhookWarnsButNeverDenies(t *testing.T) {
 	misspelt := fixture.App()
 	misspelt.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"template": {"spec": {"contianers": []}}}}`)}
 	unknownPort := fixture.App()
-	unknownPort.Spec.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromString("http")}}}
+	unknownPort.Spec.ReadinessProbe = &corev1.Probe{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromString("http")}}
 	for _, c := range []struct {
 		name  string
 		cache *cachedDeployment

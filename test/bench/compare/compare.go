@@ -96,7 +96,7 @@ func runRounds(ctx context.Context, env *harness.Environment, sides []program, s
 // newSides returns the programs to measure, ready to be started.
 func newSides(ctx context.Context, env *harness.Environment, o Options) (sides []program, err error) {
 	for _, count := range o.Operators {
-		sides = append(sides, &shards{operator: operator{env: env, flags: o.OperatorFlags}, count: count})
+		sides = append(sides, &shards{env: env, flags: o.OperatorFlags, count: count})
 	}
 	if sides != nil {
 		return sides, nil
@@ -119,7 +119,7 @@ func newSides(ctx context.Context, env *harness.Environment, o Options) (sides [
 		}
 	}
 	if o.Baseline != "" {
-		sides = append(sides, &baseline{operator: operator{env: env, flags: o.OperatorFlags}, binary: o.Baseline})
+		sides = append(sides, &baseline{env: env, flags: o.OperatorFlags, binary: o.Baseline})
 	}
 	return sides, nil
 }

@@ -15,10 +15,9 @@ import (
 func TestDelaysEndAtTheNextSuccessfulDeploymentWrite(t *testing.T) {
 	request := func(resource, name string, code int32, from, to int) cluster.Event {
 		at := func(second int) metav1.MicroTime { return metav1.NewMicroTime(time.Unix(int64(second), 0)) }
-		return cluster.Event{Event: auditv1.Event{
+		return cluster.Event{
 			Verb: "patch", ObjectRef: &auditv1.ObjectReference{Resource: resource, Name: name},
-			ResponseStatus: &metav1.Status{Code: code}, RequestReceivedTimestamp: at(from), StageTimestamp: at(to),
-		}}
+			ResponseStatus: &metav1.Status{Code: code}, RequestReceivedTimestamp: at(from), StageTimestamp: at(to)}
 	}
 	users := cluster.Events{
 		request("applications", "web", 200, 10, 11), request("applications", "web", 200, 20, 21),

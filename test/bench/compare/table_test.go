@@ -9,7 +9,7 @@ import (
 func TestWriteShardsPrintsATablePerSettingAndARowPerSide(t *testing.T) {
 	figure := func(applications int, side string, round int, wall time.Duration) Figures {
 		return Figures{
-			Setting: Setting{Applications: applications}, Side: side, Phase: "edit", Round: round, Concerned: applications,
+			Applications: applications, Side: side, Phase: "edit", Round: round, Concerned: applications,
 			Wall: wall, Own: wall / 5, Peak: 50 << 20,
 		}
 	}

@@ -8,7 +8,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -54,7 +53,7 @@ func stateGoals(state string, releaseCPU float64) []goal {
 func autoscale(ctx context.Context, t *turn) error {
 	scale := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"replicas": 3}}`))
 	return t.each(ctx, func(ctx context.Context, i int) error {
-		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: nameOf(i)}}
+		deployment := &appsv1.Deployment{Namespace: t.namespace, Name: nameOf(i)}
 		err := t.env.Client.SubResource("scale").Patch(ctx, deployment, scale,
 			client.WithSubResourceBody(&autoscalingv1.Scale{}), client.FieldOwner(managedfields.Autoscaler.Name))
 		if err != nil {

@@ -50,7 +50,7 @@ func variables(secret string) []v1alpha1.EnvVar {
 		env = append(env, v1alpha1.EnvVar{Name: fmt.Sprintf("BACKEND_%d_URL", i), Value: new(fmt.Sprintf("http://backend-%d.shop.svc:8080", i))})
 	}
 	for i := range secretVariables {
-		key := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Key: fmt.Sprint("token-", i)}
+		key := &corev1.SecretKeySelector{Name: secret, Key: fmt.Sprint("token-", i)}
 		env = append(env, v1alpha1.EnvVar{Name: fmt.Sprintf("BACKEND_%d_TOKEN", i), ValueFrom: &corev1.EnvVarSource{SecretKeyRef: key}})
 	}
 	return env

@@ -156,14 +156,14 @@ var (
 func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	recordInputs()
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
+	namespace := &corev1.Namespace{GenerateName: "test-"}
 	check(t, admin.Create(t.Context(), namespace))
 	f := &fixture{t: t, namespace: namespace.Name, deployment: &appsv1.Deployment{}}
 	current.Store(f)
 
 	f.app = &v1alpha1.Application{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "web"},
-		Spec:       v1alpha1.ApplicationSpec{Image: "web:1", Replicas: new(int32(2))},
+		Namespace: f.namespace, Name: "web",
+		Spec: v1alpha1.ApplicationSpec{Image: "web:1", Replicas: new(int32(2))},
 	}
 	check(t, admin.Create(t.Context(), f.app))
 	t.Cleanup(func() { check(t, admin.Delete(context.WithoutCancel(t.Context()), f.app)) })

@@ -15,7 +15,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/clientcmd"
@@ -87,10 +86,9 @@ func connect() {
 
 // createNamespace creates the suite's namespace. Ginkgo runs its cleanup after all specs, and also after Ctrl-C.
 func createNamespace(ctx context.Context) {
-	created := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+	created := &corev1.Namespace{
 		GenerateName: "application-operator-test-",
-		Labels:       map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
-	}}
+		Labels:       map[string]string{"pod-security.kubernetes.io/enforce": "restricted"}}
 	Expect(objects.Create(context.WithoutCancel(ctx), created)).To(Succeed())
 	namespace = created.Name
 	DeferCleanup(func(ctx SpecContext) {

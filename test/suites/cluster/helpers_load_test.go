@@ -35,7 +35,7 @@ func startLoad(ctx context.Context, w workload) *load {
 	Expect(err).NotTo(HaveOccurred())
 	l := &load{pod: "load-" + w.name}
 	create(ctx, &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: l.pod},
+		Namespace: namespace, Name: l.pod,
 		Spec: corev1.PodSpec{
 			RestartPolicy: corev1.RestartPolicyNever,
 			Containers:    []corev1.Container{containerWith("--load=http://" + net.JoinHostPort(service.Spec.ClusterIP, "80"))},

@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -39,7 +38,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 			s.expectReady(ctx, fmt.Sprint("web-", n))
 		}
 		By("delaying the deletion with a finalizer, and protecting the Applications from being deleted")
-		anchor := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "anchor", Finalizers: []string{"test.example/anchor"}}}
+		anchor := &corev1.ConfigMap{Namespace: s.name, Name: "anchor", Finalizers: []string{"test.example/anchor"}}
 		Expect(env.Client.Create(ctx, anchor)).To(Succeed())
 		release, err := env.DenyApplicationDeletion(ctx, s.name)
 		Expect(err).NotTo(HaveOccurred())
@@ -96,7 +95,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 })
 
 func (s *testNamespace) namespace() *corev1.Namespace {
-	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.name}}
+	return &corev1.Namespace{Name: s.name}
 }
 
 // items counts the objects of the list's kind in the namespace.

@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
@@ -116,9 +115,9 @@ var _ = Describe("The shipped roles", func() {
 		s, other := newTestNamespace(ctx), newTestNamespace(ctx)
 		for _, role := range []string{"view", "edit", "admin"} {
 			Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{
-				ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: role},
-				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
-				Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: s.name + ":" + role}},
+				Namespace: s.name, Name: role,
+				RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
+				Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: s.name + ":" + role}},
 			})).To(Succeed())
 		}
 		const allRoles, writers, noRole = "view edit admin", "edit admin", ""

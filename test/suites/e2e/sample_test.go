@@ -8,7 +8,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/suite"
@@ -18,8 +17,8 @@ var _ = It("The hardened sample becomes Ready under the restricted Pod Security 
 	s := newTestNamespace(ctx)
 	Expect(env.MergeYAML(ctx, "platform", s.namespace(), "{metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}}")).To(Succeed())
 	unhardened := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "rejected"},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: goodImage}}},
+		Namespace: s.name, Name: "rejected",
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: goodImage}}},
 	}
 	Eventually(func() error { return env.Client.Create(ctx, unhardened.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
 		Should(MatchError(ContainSubstring("violates PodSecurity")))

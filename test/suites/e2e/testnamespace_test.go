@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -212,7 +211,7 @@ func (s *testNamespace) label(ctx context.Context, name, key, value string) {
 	if value == "" {
 		value = "null"
 	}
-	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: name}}
+	app := &v1alpha1.Application{Namespace: s.name, Name: name}
 	Expect(env.MergeYAML(ctx, userManager, app, fmt.Sprintf("metadata: {labels: {%s: %s}}", key, value))).To(Succeed())
 }
 

@@ -25,19 +25,19 @@ var _ = Describe("A user who can create Applications", func() {
 		GinkgoHelper()
 		author := "author-of-" + s.name
 		Expect(env.Client.Create(ctx, &rbacv1.Role{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "author"},
-			Rules:      []rbacv1.PolicyRule{{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"create"}}},
+			Namespace: s.name, Name: "author",
+			Rules: []rbacv1.PolicyRule{{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"create"}}},
 		})).To(Succeed())
 		Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "author"},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "author"},
-			Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: author}},
+			Namespace: s.name, Name: "author",
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "author"},
+			Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: author}},
 		})).To(Succeed())
 		c, err := client.New(env.ConfigFor(author), client.Options{Scheme: env.Client.Scheme(), Mapper: env.Client.RESTMapper()})
 		Expect(err).NotTo(HaveOccurred())
 		app := &v1alpha1.Application{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: name},
-			Spec:       v1alpha1.ApplicationSpec{Image: goodImage},
+			Namespace: s.name, Name: name,
+			Spec: v1alpha1.ApplicationSpec{Image: goodImage},
 		}
 		// The authorizer sees a new role with a delay.
 		Eventually(func() error { return c.Create(ctx, app.DeepCopy()) }).WithContext(ctx).Should(Succeed())
@@ -48,8 +48,8 @@ var _ = Describe("A user who can create Applications", func() {
 	awaitPodRejection := func(ctx context.Context, text string) {
 		GinkgoHelper()
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "rejected"},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: goodImage}}},
+			Namespace: s.name, Name: "rejected",
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: goodImage}}},
 		}
 		Eventually(func() error { return env.Client.Create(ctx, pod.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
 			Should(MatchError(ContainSubstring(text)))
@@ -71,8 +71,8 @@ var _ = Describe("A user who can create Applications", func() {
 
 	It("cannot exceed the namespace's pod quota, and the status names the quota", func(ctx context.Context) {
 		Expect(env.Client.Create(ctx, &corev1.ResourceQuota{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "none"},
-			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}},
+			Namespace: s.name, Name: "none",
+			Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}},
 		})).To(Succeed())
 		awaitPodRejection(ctx, "exceeded quota: none")
 		create(ctx, "web")
@@ -86,8 +86,8 @@ var _ = Describe("A user who can create Applications", func() {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 1")
 		s.expectReady(ctx, "web")
 		quota := &corev1.ResourceQuota{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "one"},
-			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"count/replicasets.apps": resource.MustParse("1")}},
+			Namespace: s.name, Name: "one",
+			Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"count/replicasets.apps": resource.MustParse("1")}},
 		}
 		Expect(env.Client.Create(ctx, quota)).To(Succeed())
 		another := s.replicaSets(ctx, "web")[0]

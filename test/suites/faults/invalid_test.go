@@ -8,7 +8,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
@@ -20,7 +19,7 @@ const observationPeriod = 8 * time.Second
 var _ = Describe("A child that the API server rejects as invalid", func() {
 	It("is applied without an edit once another Service frees its node port", func(ctx SpecContext) {
 		other := &corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
+			Namespace: namespace, Name: "other",
 			Spec: corev1.ServiceSpec{
 				Type:  corev1.ServiceTypeNodePort,
 				Ports: []corev1.ServicePort{{Port: 80, NodePort: 30080}},

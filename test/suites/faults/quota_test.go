@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -27,7 +26,7 @@ var _ = Describe("An exhausted quota", func() {
 
 	It("causes retries with back-off, and all Applications recover once it is raised", func(ctx SpecContext) {
 		runWith(ctx, "--max-backoff="+longest.String())
-		quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
+		quota := &corev1.ResourceQuota{Namespace: namespace, Name: "few"}
 		Expect(env.Client.Create(ctx, quota)).To(Succeed())
 		setQuota(ctx, quota, "0")
 

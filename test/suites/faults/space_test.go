@@ -8,7 +8,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/faultproxy"
@@ -60,6 +59,6 @@ func countByKind(events cluster.Events) map[string]int {
 // fill stores a ConfigMap of half a megabyte in etcd.
 func fill(ctx context.Context) error {
 	return env.Client.Create(ctx, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "filler-"}, Data: map[string]string{"filler": strings.Repeat("x", 1<<19)},
+		Namespace: namespace, GenerateName: "filler-", Data: map[string]string{"filler": strings.Repeat("x", 1<<19)},
 	})
 }

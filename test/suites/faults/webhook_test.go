@@ -119,7 +119,7 @@ func eventuallyDryRun(ctx context.Context, matcher types.GomegaMatcher) {
 	GinkgoHelper()
 	labels := map[string]string{"probe": "probe"}
 	probe := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"},
+		Namespace: namespace, Name: "probe",
 		Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: labels},
 			Template: corev1.PodTemplateSpec{

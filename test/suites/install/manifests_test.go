@@ -189,7 +189,7 @@ var _ = Describe("The manifests", func() {
 	It("move entirely to another namespace with an overlay, including all components", func(ctx SpecContext) {
 		installDefault(ctx)
 		Expect(env.InstallCRDs(filepath.Join("testdata", "kinds-of-others.yaml"))).To(Succeed())
-		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "elsewhere"}}))).To(Succeed())
+		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{Name: "elsewhere"}))).To(Succeed())
 		folder := overlay("namespace: elsewhere\ntransformers: [DEPLOY/components/webhook-cert-manager/namespace]", compatibleComponents()...)
 		Expect(render(ctx, folder)).NotTo(ContainSubstring(harness.OperatorNamespace))
 		Expect(render(ctx, folder)).To(And(

@@ -9,7 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -22,7 +21,7 @@ var _ = Describe("An operator for a single namespace", Ordered, func() {
 		account   = "system:serviceaccount:" + namespace + ":application-operator"
 	)
 	BeforeAll(func(ctx SpecContext) {
-		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))).To(Succeed())
+		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{Name: namespace}))).To(Succeed())
 		install(ctx, documented("deploy/components/single-namespace"))
 	})
 
@@ -99,7 +98,7 @@ var _ = Describe("An operator for a single namespace", Ordered, func() {
 			Expect(env.ApplyYAML(ctx, "user", namespace, `{apiVersion: application.mycompany.io/v1alpha1, kind: Application,
 				metadata: {name: guarded}, spec: {image: registry.example/web:1, command: [`+command+`]}}`)).To(Succeed())
 		}
-		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "guarded"}}
+		deployment := &appsv1.Deployment{Namespace: namespace, Name: "guarded"}
 		command := func(ctx context.Context) ([]string, error) {
 			if err := env.Client.Get(ctx, client.ObjectKeyFromObject(deployment), deployment); err != nil {
 				return nil, err

@@ -8,7 +8,6 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/types"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
@@ -76,7 +75,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 		given(ctx, exposedSpec)
 
 		By("deleting the namespace, which stays in Terminating, and then the Deployment")
-		Expect(env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+		Expect(env.Client.Delete(ctx, &corev1.Namespace{Name: namespace})).To(Succeed())
 		mark := auditMark()
 		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating))

@@ -109,7 +109,7 @@ spec:
 // limit.
 func createQuota(ctx context.Context, of corev1.ResourceName) (set func(limit string)) {
 	GinkgoHelper()
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
+	quota := &corev1.ResourceQuota{Namespace: namespace, Name: "few"}
 	Expect(env.Client.Create(ctx, quota)).To(Succeed())
 	set = func(limit string) {
 		GinkgoHelper()

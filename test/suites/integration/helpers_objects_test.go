@@ -175,7 +175,7 @@ func writeFile(content string) string {
 func probeDeployment() *appsv1.Deployment {
 	labels := map[string]string{"probe": "probe"}
 	return &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"},
+		Namespace: namespace, Name: "probe",
 		Spec: appsv1.DeploymentSpec{
 			Replicas: ptr.To[int32](9),
 			Selector: &metav1.LabelSelector{MatchLabels: labels},

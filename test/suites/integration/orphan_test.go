@@ -11,7 +11,6 @@ import (
 	. "github.com/onsi/gomega"
 	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -201,7 +200,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		waitForQuiet()
 		mark := auditMark()
 		whileOperatorIsDown(ctx, func() {
-			Expect(env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+			Expect(env.Client.Delete(ctx, &corev1.Namespace{Name: namespace})).To(Succeed())
 			kubectl(ctx, "delete", "appl/web", "--wait=false")
 			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 			Expect(env.Client.Delete(ctx, serviceStub())).To(Succeed())

@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -64,7 +63,7 @@ var _ = Describe("A value that the API server would not store as written", func(
 			wakeAll := func(round int) {
 				GinkgoHelper()
 				for name := range want {
-					wake(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}},
+					wake(&v1alpha1.Application{Namespace: namespace, Name: name},
 						fmt.Sprintf("{metadata: {labels: {round: r%d}}}", round))
 				}
 				waitForQuiet()

@@ -60,7 +60,7 @@ func serveWebhook(ctx context.Context) *webhook {
 	server := httptest.NewTLSServer(w)
 	DeferCleanup(server.Close)
 	configuration := &admissionregistrationv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Name: namespace,
 		Webhooks: []admissionregistrationv1.ValidatingWebhook{{
 			Name: "deployments.review.example",
 			ClientConfig: admissionregistrationv1.WebhookClientConfig{
@@ -69,7 +69,7 @@ func serveWebhook(ctx context.Context) *webhook {
 			},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-				Rule:       admissionregistrationv1.Rule{APIGroups: []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"}},
+				APIGroups:  []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"},
 			}},
 			NamespaceSelector:       &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
 			SideEffects:             new(admissionregistrationv1.SideEffectClassNone),

@@ -139,7 +139,7 @@ var _ = Describe("The diff command", suite.Core, func() {
 		const next = "{image: 'registry.example/web:2', port: 8080, portName: http, expose: ClusterIP}"
 		const waits = "is not updated until the Service can follow"
 		givenSynced(ctx, spec)
-		service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
+		service := &corev1.Service{Namespace: namespace, Name: "web"}
 		Expect(env.MergeYAML(ctx, "kubectl-patch", service, "{spec: {type: NodePort}}")).To(Succeed())
 
 		r := diffFile(ctx, next)

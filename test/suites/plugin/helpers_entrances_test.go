@@ -99,12 +99,12 @@ func (a namedApp) exposure(ctx context.Context) liveExposure {
 	Expect(client.IgnoreNotFound(env.Client.Get(ctx, a.key(), service))).To(Succeed())
 	Expect(client.IgnoreNotFound(env.Client.Get(ctx, a.key(), route))).To(Succeed())
 
-	live := liveExposure{serviceUID: service.UID}
-	live.Service = serviceSettings{
-		Type:       service.Spec.Type,
-		IsInternal: service.Annotations[internalBalancer] != "",
-		Ranges:     strings.Join(service.Spec.LoadBalancerSourceRanges, ","),
-	}
+	live := liveExposure{serviceUID: service.UID,
+		Service: serviceSettings{
+			Type:       service.Spec.Type,
+			IsInternal: service.Annotations[internalBalancer] != "",
+			Ranges:     strings.Join(service.Spec.LoadBalancerSourceRanges, ","),
+		}}
 	for _, parent := range route.Spec.ParentRefs {
 		live.Route.Gateway += string(parent.Name)
 	}

@@ -13,7 +13,6 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -87,7 +86,7 @@ func expectNextRelease(ctx context.Context, more string) {
 // expectRelease gives an Application a new image, and waits until the operator has applied it.
 func expectRelease(ctx context.Context, name string) {
 	GinkgoHelper()
-	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	app := &v1alpha1.Application{Namespace: namespace, Name: name}
 	Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
 	Eventually(ctx, func(g Gomega, ctx context.Context) {
 		g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(app), app)).To(Succeed())

@@ -72,7 +72,7 @@ var _ = DescribeTable("After any two changes with kubectl and a release, each ch
 			first, second := handCommands[n/len(handCommands)], handCommands[n%len(handCommands)]
 			running.Go(func() error {
 				defer GinkgoRecover()
-				j := &tracedJourney{personOnCall: personOnCall{app: fmt.Sprint("web-", n), policy: policy}, byHand: settings{}}
+				j := &tracedJourney{app: fmt.Sprint("web-", n), policy: policy, byHand: settings{}}
 				j.Gomega = NewGomega(func(message string, _ ...int) { // the other journeys go on, so that one run lists all failures
 					failures[n] = fmt.Sprintf("%s, and then %s: %s\n", first.arguments, second.arguments, message)
 					runtime.Goexit()

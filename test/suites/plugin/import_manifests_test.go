@@ -12,7 +12,6 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/cluster"
@@ -68,7 +67,7 @@ var _ = Describe("Importing typical manifests", withControllers, func() {
 		all := manifests.All()
 		text := strings.Join(slices.Collect(maps.Values(all)), "\n---\n")
 		for _, match := range regexp.MustCompile(`serviceAccountName: ([a-z-]+)`).FindAllStringSubmatch(text, -1) {
-			account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: match[1]}}
+			account := &corev1.ServiceAccount{Namespace: namespace, Name: match[1]}
 			Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, account))).To(Succeed())
 		}
 		mustKubectl(ctx, "apply", "--filename="+writeFile(text))

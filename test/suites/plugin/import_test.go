@@ -421,7 +421,7 @@ $`
 
 	It("does not offer to adopt a Deployment that has another controller", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
-		owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "owner", Namespace: namespace}}
+		owner := &corev1.ConfigMap{Name: "owner", Namespace: namespace}
 		Expect(env.Client.Create(ctx, owner)).To(Succeed())
 		Expect(env.MergeYAML(ctx, "somebody", theDeployment(ctx),
 			fmt.Sprintf("{metadata: {ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: %s, controller: true}]}}", owner.UID))).To(Succeed())

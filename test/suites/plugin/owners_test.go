@@ -9,7 +9,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/test/support/suite"
@@ -129,7 +128,7 @@ var _ = Describe("The owners command", suite.Core, func() {
 
 	It("hides the values of variables and Secrets with --redact and in HTML", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "s3cr3t"}]}`)
-		Expect(env.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "pool", Namespace: namespace},
+		Expect(env.Client.Create(ctx, &corev1.Secret{Name: "pool", Namespace: namespace,
 			StringData: map[string]string{"password": "s3cr3t"}})).To(Succeed())
 		Expect(succeeds(ctx, "owners", "web")).To(ContainSubstring("s3cr3t"))
 		for _, hidden := range [][]string{{"web", "--redact"}, {"web", "--output=html"}, {"web", "--object=application", "--redact"}, {"secret/pool", "--redact"}, {"secret/pool", "--output=html"}} {

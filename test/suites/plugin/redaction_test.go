@@ -71,7 +71,7 @@ func inContainerState(recording, message string) quotingSource {
 func inEventAbout(object func(context.Context) client.Object, kind string) quotingSource {
 	return func(ctx context.Context) {
 		Expect(env.Client.Create(ctx, &corev1.Event{
-			ObjectMeta:     metav1.ObjectMeta{Namespace: namespace, GenerateName: "scanner-"},
+			Namespace: namespace, GenerateName: "scanner-",
 			InvolvedObject: corev1.ObjectReference{Kind: kind, Namespace: namespace, Name: "web", UID: object(ctx).GetUID()},
 			Type:           corev1.EventTypeWarning, Reason: "PolicyViolation", Message: "env: Forbidden: " + quotedSecrets, LastTimestamp: metav1.Now(),
 		})).To(Succeed())

@@ -16,7 +16,6 @@ import (
 	nodev1 "k8s.io/api/node/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -80,7 +79,7 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 			Eventually(ctx, synced).Should(BeEquivalentTo("True"))
 			awaitHistory(ctx)
 		}
-		Expect(env.Client.Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "old"}})).To(Succeed())
+		Expect(env.Client.Create(ctx, &corev1.ServiceAccount{Namespace: namespace, Name: "old"})).To(Succeed())
 		kubectlSucceedsHere(ctx, "create", "configmap", "old")
 		apply(before, first)
 		firstSpec, firstDeployment := theApplication(ctx).Spec, theDeployment(ctx)
@@ -177,8 +176,8 @@ deployment: {spec: {template: {spec: {containers: [{name: web, args: [new]}]}}}}
 	It("refuses a revision whose ConfigMap, PriorityClass or RuntimeClass was deleted, unless the user names it", func(ctx SpecContext) {
 		needed := []client.Object{
 			configMap("old"),
-			&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
-			&nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Handler: "runc"},
+			&schedulingv1.PriorityClass{Name: namespace},
+			&nodev1.RuntimeClass{Name: namespace, Handler: "runc"},
 		}
 		for _, object := range needed {
 			Expect(env.Client.Create(ctx, object)).To(Succeed())

@@ -9,7 +9,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/cluster"
@@ -23,7 +22,7 @@ const longRepository = "registry.eu-west-1.example/commerce/storefront/server"
 var _ = Describe("In a terminal of 80 columns, the screens equal their golden files", withControllers, func() {
 	BeforeEach(func(ctx SpecContext) {
 		namespace = "shop" // the length of a generated name would change the line breaks
-		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))).To(Succeed())
+		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{Name: namespace}))).To(Succeed())
 	})
 
 	It("from five everyday situations to their next release", func(ctx SpecContext) {

@@ -4,7 +4,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/support/cluster"
@@ -26,7 +25,7 @@ var _ = Describe("When an Application serves no traffic, the status command", wi
 		pod.Status.ContainerStatuses[0].State.Waiting = &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}
 		Expect(env.Client.Status().Patch(ctx, pod, client.MergeFrom(&pods.Items[0]))).To(Succeed())
 		Expect(env.Client.Create(ctx, &corev1.Event{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mount"}, Type: corev1.EventTypeWarning, Reason: "FailedMount", Message: `secret "keys" not found`,
+			Namespace: namespace, Name: "mount", Type: corev1.EventTypeWarning, Reason: "FailedMount", Message: `secret "keys" not found`,
 			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: pod.Name, UID: pod.UID},
 		})).To(Succeed())
 		Eventually(ctx, statusText).Should(And(ContainSubstring("ContainerCreating"), ContainSubstring(`FailedMount: secret "keys" not found`)))

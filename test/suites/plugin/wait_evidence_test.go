@@ -27,7 +27,7 @@ func warnAbout(ctx context.Context, pod *corev1.Pod, reason, message string, age
 func recordPodEvent(ctx context.Context, pod *corev1.Pod, eventType, reason, message string, age time.Duration) {
 	GinkgoHelper()
 	Expect(env.Client.Create(ctx, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: namespace, GenerateName: "kubelet-"},
+		Namespace: namespace, GenerateName: "kubelet-",
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: pod.Name, UID: pod.UID, FieldPath: "spec.containers{app}"},
 		Type:           eventType, Reason: reason, Message: message, LastTimestamp: metav1.NewTime(time.Now().Add(-age)),
 	})).To(Succeed())

@@ -13,7 +13,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -55,8 +54,8 @@ var _ = Describe("The admission guard against manual edits, in Deny mode,", func
 		By("editing as a ServiceAccount with the same name in another namespace")
 		another := newNamespace(ctx)
 		Expect(env.Client.Create(ctx, &rbacv1.Role{
-			ObjectMeta: metav1.ObjectMeta{Namespace: shop, Name: "editor"},
-			Rules:      []rbacv1.PolicyRule{{APIGroups: []string{appsv1.GroupName}, Resources: []string{"deployments"}, Verbs: []string{"patch"}}},
+			Namespace: shop, Name: "editor",
+			Rules: []rbacv1.PolicyRule{{APIGroups: []string{appsv1.GroupName}, Resources: []string{"deployments"}, Verbs: []string{"patch"}}},
 		})).To(Succeed())
 		bind(ctx, another, shop, "Role", "editor")
 		namesake, err := client.New(env.ConfigFor("system:serviceaccount:"+another+":"+shardAccount), client.Options{Scheme: env.Client.Scheme()})
@@ -196,8 +195,8 @@ const shardAccount = "application-operator-blue"
 func bind(ctx context.Context, accountNamespace, namespace, kind, role string) {
 	GinkgoHelper()
 	Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: role},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: kind, Name: role},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: accountNamespace, Name: shardAccount}},
+		Namespace: namespace, Name: role,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: kind, Name: role},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: accountNamespace, Name: shardAccount}},
 	})).To(Succeed())
 }

@@ -198,7 +198,7 @@ var _ = Describe("The admission guard against manual edits", func() {
 		controller, err := client.New(env.ConfigFor("system:serviceaccount:kube-system:horizontal-runner", "system:masters"),
 			client.Options{Scheme: env.Client.Scheme()})
 		Expect(err).NotTo(HaveOccurred())
-		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
+		deployment := &appsv1.Deployment{Namespace: namespace, Name: "web"}
 		Expect(controller.Patch(ctx, deployment, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":3}}`)))).To(Succeed())
 		Expect(env.Client.Status().Patch(ctx, deployment, client.RawPatch(types.MergePatchType, []byte(`{"status":{"replicas":3}}`)))).To(Succeed())
 		Expect(controller.Patch(ctx, deployment, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":2}}`)))).To(Succeed())

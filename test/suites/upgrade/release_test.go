@@ -106,7 +106,7 @@ func restoreStatus(ctx context.Context, app *unstructured.Unstructured) {
 
 func createNamespace(ctx context.Context, name string) {
 	GinkgoHelper()
-	Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))).To(Succeed())
+	Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{Name: name}))).To(Succeed())
 }
 
 // kustomize builds a kustomization. It needs no cluster.

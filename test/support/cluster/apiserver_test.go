@@ -42,15 +42,15 @@ func testIdentities(t *testing.T, c *Cluster) {
 
 	admin := kubernetes.NewForConfigOrDie(c.Config())
 	role := &rbacv1.Role{
-		ObjectMeta: metav1.ObjectMeta{Name: "reader"},
-		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"list"}}},
+		Name:  "reader",
+		Rules: []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"list"}}},
 	}
 	_, err = admin.RbacV1().Roles("default").Create(t.Context(), role, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	binding := &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: "reader"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "reader"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: "reader", Namespace: "default"}},
+		Name:     "reader",
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "reader"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: "reader", Namespace: "default"}},
 	}
 	_, err = admin.RbacV1().RoleBindings("default").Create(t.Context(), binding, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -75,7 +75,7 @@ func testAuditLog(t *testing.T, c *Cluster) {
 	before, err := c.Audit().Mark()
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = configMaps.Create(t.Context(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Name: "audited"}, Data: map[string]string{"k": "created"},
+		Name: "audited", Data: map[string]string{"k": "created"},
 	}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	mark, err := c.Audit().Mark()

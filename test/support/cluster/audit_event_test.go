@@ -20,8 +20,8 @@ func TestAuditEventIsForcedAccordingToItsForceParameter(t *testing.T) {
 		"/web?fieldManager=force%3Dtrue":  false,
 		"/web?enforce=true&fieldManager=": false,
 	} {
-		event := Event{}
-		event.RequestURI = uri
+		event := Event{
+			RequestURI: uri}
 		if got := event.Forced(); got != want {
 			t.Errorf("%s: got %t, want %t", uri, got, want)
 		}

@@ -87,10 +87,9 @@ func testCustomOwner(t *testing.T, c *Cluster, client kubernetes.Interface) {
 	uid, err := apply.Output()
 	g.Expect(err).NotTo(HaveOccurred())
 
-	_, err = client.CoreV1().ConfigMaps("default").Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
+	_, err = client.CoreV1().ConfigMaps("default").Create(t.Context(), &corev1.ConfigMap{
 		Name:            "owned",
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: "cluster.test/v1", Kind: "Example", Name: "owner", UID: types.UID(uid)}},
-	}}, metav1.CreateOptions{})
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "cluster.test/v1", Kind: "Example", Name: "owner", UID: types.UID(uid)}}}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 
 	_, err = c.Kubectl(t.Context(), "delete", "example", "owner", "--namespace=default")
@@ -105,10 +104,10 @@ func testCustomOwner(t *testing.T, c *Cluster, client kubernetes.Interface) {
 func testNamespaceDeletion(t *testing.T, client kubernetes.Interface) {
 	g := NewWithT(t)
 	namespaces := client.CoreV1().Namespaces()
-	_, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "leaving"}}, metav1.CreateOptions{})
+	_, err := namespaces.Create(t.Context(), &corev1.Namespace{Name: "leaving"}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = client.CoreV1().ConfigMaps("leaving").
-		Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "content"}}, metav1.CreateOptions{})
+		Create(t.Context(), &corev1.ConfigMap{Name: "content"}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(namespaces.Delete(t.Context(), "leaving", metav1.DeleteOptions{})).To(Succeed())
 	g.Eventually(func() error {
@@ -132,7 +131,7 @@ func createDeployment(t *testing.T, client kubernetes.Interface, name, image str
 	t.Helper()
 	labels := map[string]string{"app": name}
 	deployment := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: appsv1.DeploymentSpec{
 			Replicas:                new(int32(2)),
 			ProgressDeadlineSeconds: new(int32(5)),

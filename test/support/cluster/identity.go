@@ -31,13 +31,11 @@ func (c *Cluster) ConfigFor(user string, groups ...string) *rest.Config {
 		panic(fmt.Sprintf("cluster: %v", err))
 	}
 	return &rest.Config{
-		Host: "https://" + c.apiPort.address(),
-		TLSClientConfig: rest.TLSClientConfig{
-			CAData:   c.authority.pem(),
-			CertData: pair.certificate,
-			KeyData:  pair.key,
-		},
-		QPS: -1,
+		Host:     "https://" + c.apiPort.address(),
+		CAData:   c.authority.pem(),
+		CertData: pair.certificate,
+		KeyData:  pair.key,
+		QPS:      -1,
 	}
 }
 

@@ -60,7 +60,7 @@ func sideBySide(t *testing.T) (kept, temporary *Cluster) {
 	kept, temporary = clusters[0], clusters[1]
 	g.Expect(kept.Audit().All(WithVerb("stale"))).To(BeEmpty(), "the audit log of the previous cluster is removed")
 	first, second := kubernetes.NewForConfigOrDie(kept.Config()), kubernetes.NewForConfigOrDie(temporary.Config())
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "only-in-the-first"}}
+	namespace := &corev1.Namespace{Name: "only-in-the-first"}
 	_, err := first.CoreV1().Namespaces().Create(t.Context(), namespace, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = second.CoreV1().Namespaces().Get(t.Context(), namespace.Name, metav1.GetOptions{})

@@ -17,14 +17,13 @@ func (c *Cluster) createNodes(ctx context.Context) error {
 	}
 	for i := range c.options.Nodes {
 		name := fmt.Sprintf("node-%d", i+1)
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{
+		node := &corev1.Node{
 			Name: name,
 			Labels: map[string]string{
 				corev1.LabelHostname:   name,
 				corev1.LabelOSStable:   "linux",
 				corev1.LabelArchStable: "amd64",
-			},
-		}}
+			}}
 		if _, err := client.CoreV1().Nodes().Create(ctx, node, metav1.CreateOptions{}); err != nil {
 			return fmt.Errorf("create node %s: %w", name, err)
 		}

@@ -273,8 +273,8 @@ func TestNameIsReadFromAProtobufBody(t *testing.T) {
 	g := NewWithT(t)
 	proxy, _ := start(t)
 	rule := proxy.Add(Match{}, Pass())
-	config := &rest.Config{Host: proxy.URL(), ContentConfig: rest.ContentConfig{ContentType: "application/vnd.kubernetes.protobuf"}}
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "web"}}
+	config := &rest.Config{Host: proxy.URL(), ContentType: "application/vnd.kubernetes.protobuf"}
+	object := &corev1.ConfigMap{Name: "web"}
 	_, err := kubernetes.NewForConfigOrDie(config).CoreV1().ConfigMaps("shop").Create(t.Context(), object, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(rule.Requests()).To(ConsistOf(And(HaveField("Verb", "create"), HaveField("Name", "web"))))

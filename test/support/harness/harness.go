@@ -11,7 +11,6 @@ import (
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -110,7 +109,7 @@ func (e *Environment) authorize(ctx context.Context, root, manifests string) err
 		}
 		return nil
 	}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: operatorNamespace}}
+	namespace := &corev1.Namespace{Name: operatorNamespace}
 	if err := client.IgnoreAlreadyExists(e.Client.Create(ctx, namespace)); err != nil {
 		return fmt.Errorf("creating the operator's namespace: %w", err)
 	}

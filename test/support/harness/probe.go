@@ -33,8 +33,8 @@ func (e *Environment) NewProbe(ctx context.Context) (*Probe, error) {
 		return nil, err
 	}
 	p := &Probe{env: e, application: &v1alpha1.Application{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"},
-		Spec:       v1alpha1.ApplicationSpec{Image: "registry.example/probe:1", Port: ptr.To[int32](80), Expose: v1alpha1.ExposeClusterIP},
+		Namespace: namespace, Name: "probe",
+		Spec: v1alpha1.ApplicationSpec{Image: "registry.example/probe:1", Port: ptr.To[int32](80), Expose: v1alpha1.ExposeClusterIP},
 	}}
 	if err := e.Client.Create(ctx, p.application); err != nil {
 		return nil, fmt.Errorf("creating a probe: %w", err)

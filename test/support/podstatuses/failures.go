@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 )
 
@@ -83,7 +82,7 @@ func Failures(now time.Time) (all []Failure) {
 
 // podOf returns a pod whose container app has a liveness probe, and whose init container side is a sidecar.
 func podOf(status corev1.PodStatus) corev1.Pod {
-	return corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "web-1"}, Status: status, Spec: corev1.PodSpec{
+	return corev1.Pod{Name: "web-1", Status: status, Spec: corev1.PodSpec{
 		Containers:     []corev1.Container{{Name: "app", LivenessProbe: &corev1.Probe{}}},
 		InitContainers: []corev1.Container{{Name: "init"}, {Name: "side", RestartPolicy: new(corev1.ContainerRestartPolicyAlways)}},
 	}}

@@ -87,8 +87,8 @@ func (s *Story) podsAt(start time.Time, second int) []corev1.Pod {
 
 func newPod(name string, created metav1.Time) corev1.Pod {
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), CreationTimestamp: created},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", ReadinessProbe: &corev1.Probe{}}}},
+		Name: name, UID: types.UID(name), CreationTimestamp: created,
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app", ReadinessProbe: &corev1.Probe{}}}},
 		Status: corev1.PodStatus{
 			Phase:             corev1.PodPending,
 			StartTime:         &created,

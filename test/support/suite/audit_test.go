@@ -51,13 +51,12 @@ func TestExpectValidWriteAcceptsOnlyPermittedOperatorWrites(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			resource, subresource, _ := strings.Cut(c.resource, "/")
-			write := cluster.Event{Event: auditv1.Event{
+			write := cluster.Event{
 				Verb:           c.verb,
 				RequestURI:     "/object?fieldManager=" + c.manager,
 				ObjectRef:      &auditv1.ObjectReference{Resource: resource, Subresource: subresource},
 				RequestObject:  &runtime.Unknown{Raw: []byte(c.body)},
-				ResponseStatus: &metav1.Status{Code: c.code},
-			}}
+				ResponseStatus: &metav1.Status{Code: c.code}}
 			err := InterceptGomegaFailure(func() { expectValidWrite(write) })
 			if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 				t.Errorf("got failure %v, want %q", err, c.want)

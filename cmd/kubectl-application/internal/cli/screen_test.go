@@ -17,7 +17,7 @@ func TestMessageWrapsOnlyProse(t *testing.T) {
 		"a runner's command":    {"one two three four ::error::x", "one two three\n  four ::error::x"},
 	} {
 		var out strings.Builder
-		Screen{Out: &out, Terminal: Terminal{Width: 20}}.Messagef("%s", tc.text)
+		Screen{Out: &out, Width: 20}.Messagef("%s", tc.text)
 		if got := strings.TrimSuffix(out.String(), "\n"); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}

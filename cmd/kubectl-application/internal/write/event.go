@@ -45,7 +45,7 @@ func (w *Writer) record(ctx context.Context, e *event, patched *unstructured.Uns
 		name = fmt.Sprintf("%s.%x", kube.PluginManager, now.UnixNano())
 	}
 	recorded := &eventsv1.Event{
-		ObjectMeta:          metav1.ObjectMeta{Namespace: cmp.Or(e.regarding.GetNamespace(), metav1.NamespaceDefault), Name: name},
+		Namespace: cmp.Or(e.regarding.GetNamespace(), metav1.NamespaceDefault), Name: name,
 		EventTime:           now,
 		ReportingController: v1alpha1.GroupName + "/" + kube.PluginManager,
 		ReportingInstance:   kube.PluginManager,

@@ -54,12 +54,12 @@ func run(file, goPackage string) error {
 	}
 	// applyconfiguration-gen looks a type up by its Go package.
 	swagger.Definitions[util.ToRESTFriendlyName(goPackage+"."+crd.Spec.Names.Kind)] = root
-	encoded, err := json.Marshal(&spec.Swagger{SwaggerProps: spec.SwaggerProps{
+	encoded, err := json.Marshal(&spec.Swagger{
 		Swagger:     "2.0",
-		Info:        &spec.Info{InfoProps: spec.InfoProps{Title: crd.Name, Version: version}},
+		Info:        &spec.Info{Title: crd.Name, Version: version},
 		Paths:       &spec.Paths{},
 		Definitions: swagger.Definitions,
-	}})
+	})
 	if err != nil {
 		return fmt.Errorf("encoding the schema of %s: %w", crd.Name, err)
 	}

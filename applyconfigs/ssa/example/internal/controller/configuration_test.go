@@ -85,9 +85,9 @@ func recordRevision(f *fixture) *appsv1.ControllerRevision {
 	}{sts.Spec.Template, "replace"})
 	f.Expect(err).NotTo(HaveOccurred())
 	revision := &appsv1.ControllerRevision{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: sts.Name, Namespace: sts.Namespace, Labels: sts.Spec.Template.Labels},
-		Data:       runtime.RawExtension{Raw: fmt.Appendf(nil, `{"spec": {"template": %s}}`, template)},
-		Revision:   sts.Generation,
+		GenerateName: sts.Name, Namespace: sts.Namespace, Labels: sts.Spec.Template.Labels,
+		Data:     runtime.RawExtension{Raw: fmt.Appendf(nil, `{"spec": {"template": %s}}`, template)},
+		Revision: sts.Generation,
 	}
 	f.Expect(controllerutil.SetControllerReference(sts, revision, f.client.Scheme())).To(Succeed())
 	f.Expect(f.client.Create(f.t.Context(), revision)).To(Succeed())

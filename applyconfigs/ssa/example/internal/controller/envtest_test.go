@@ -217,9 +217,9 @@ func startAPIServer(t *testing.T) (admin client.WithWatch, operator *rest.Config
 	g.Expect(yaml.Unmarshal(manifest, role)).To(Succeed())
 	g.Expect(admin.Create(t.Context(), role)).To(Succeed())
 	g.Expect(admin.Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "operator"}},
+		Name:     role.Name,
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "operator"}},
 	})).To(Succeed())
 	user, err := env.AddUser(envtest.User{Name: "operator"}, adminConfig)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -28,7 +28,7 @@ func TestMain(m *testing.M) {
 
 func newStore(name string) *storev1.Store {
 	return &storev1.Store{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "default"},
+		Name: name, Namespace: "default",
 		Spec: storev1.StoreSpec{
 			Image:    "valkey/valkey:8",
 			Replicas: 3,

@@ -28,7 +28,7 @@ func testLaggingCache(t *testing.T, admin client.WithWatch, operator *rest.Confi
 	const count, namespace = 25, "lagging"
 	f := newFixture(t, admin, &storev1.Store{})
 	f.SetDefaultEventuallyTimeout(timeout)
-	f.Expect(admin.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+	f.Expect(admin.Create(t.Context(), &corev1.Namespace{Name: namespace})).To(Succeed())
 	follow := func(list client.ObjectList) <-chan watch.Event {
 		w, err := admin.Watch(t.Context(), list, &client.ListOptions{Namespace: namespace, Raw: &metav1.ListOptions{ResourceVersion: "0"}})
 		f.Expect(err).NotTo(HaveOccurred())

@@ -43,7 +43,7 @@ func legacyReconcile(ctx context.Context, c client.Client, store *storev1.Store)
 		cm.Name += fmt.Sprintf("-%.5x", sha256.Sum256(fmt.Appendf(nil, "%q", store.Spec.Config)))
 		cmErr = createOrUpdate(cm, func() { cm.Data = store.Spec.Config })
 		envFrom = []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{
-			LocalObjectReference: corev1.LocalObjectReference{Name: cm.Name},
+			Name: cm.Name,
 		}}}
 	}
 
@@ -59,14 +59,14 @@ func legacyReconcile(ctx context.Context, c client.Client, store *storev1.Store)
 			Ports: []corev1.ContainerPort{{ContainerPort: 6379}},
 			Args:  []string{"--requirepass", "$(PASSWORD)"},
 			Env: []corev1.EnvVar{{Name: "PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
-				LocalObjectReference: corev1.LocalObjectReference{Name: store.Name},
-				Key:                  "password",
+				Name: store.Name,
+				Key:  "password",
 			}}}},
 			EnvFrom:      envFrom,
 			VolumeMounts: []corev1.VolumeMount{{Name: "data", MountPath: "/data"}},
 		}}
 		sts.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{
-			ObjectMeta: metav1.ObjectMeta{Name: "data"},
+			Name: "data",
 			Spec: corev1.PersistentVolumeClaimSpec{
 				AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 				Resources: corev1.VolumeResourceRequirements{

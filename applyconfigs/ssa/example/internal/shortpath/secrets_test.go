@@ -54,7 +54,7 @@ func TestRecipesForSecretsLoseNoPassword(t *testing.T) {
 	applier := applierOf(admin)
 	run := func(title, name string, steps func(g *WithT, store *storev1.Store, stored func() *corev1.Secret)) {
 		t.Run(title, func(t *testing.T) {
-			g, store := NewWithT(t), &storev1.Store{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, UID: types.UID(name)}}
+			g, store := NewWithT(t), &storev1.Store{Namespace: "default", Name: name, UID: types.UID(name)}
 			steps(g, store, func() *corev1.Secret {
 				secret := &corev1.Secret{}
 				g.Expect(admin.Get(t.Context(), client.ObjectKeyFromObject(store), secret)).To(Succeed())

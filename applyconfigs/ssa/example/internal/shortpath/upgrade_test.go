@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
@@ -69,7 +68,7 @@ func TestAnOperatorWithTypedBuildersUpgradesWithoutAPodRestart(t *testing.T) {
 	g, ctx := NewWithT(t), t.Context()
 	admin, mgr, requests := start(t)
 	store := &storev1.Store{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "sessions"},
+		Namespace: "default", Name: "sessions",
 		Spec: storev1.StoreSpec{
 			Image: "valkey/valkey:8", Replicas: 2, Storage: resource.MustParse("1Gi"), Config: map[string]string{"TZ": "UTC", "LANG": "C"},
 		},

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -45,7 +44,7 @@ func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 				go s.handler().ServeHTTP(httptest.NewRecorder(), request)
 				time.Sleep(time.Second) // synctest's fake time: lets the initial reads finish
 				before := reads.Load()
-				if err := cluster.Create(t.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "other", Namespace: "shop"}}); err != nil {
+				if err := cluster.Create(t.Context(), &corev1.Pod{Name: "other", Namespace: "shop"}); err != nil {
 					t.Fatal(err)
 				}
 				time.Sleep(recheck / 2)

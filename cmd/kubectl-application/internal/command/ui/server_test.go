@@ -13,7 +13,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -29,7 +28,7 @@ const token = "SECRET"
 // newServer returns a server for a fake cluster that has the Application web. While down is true, all reads fail.
 func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 	t.Helper()
-	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop"}, Spec: v1alpha1.ApplicationSpec{Image: "nginx:1.29"}}
+	app := &v1alpha1.Application{Name: "web", Namespace: "shop", Spec: v1alpha1.ApplicationSpec{Image: "nginx:1.29"}}
 	refused := errors.New("connection refused")
 	mapper := meta.NewDefaultRESTMapper(nil)
 	for _, object := range appobject.All {
@@ -125,7 +124,7 @@ func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	}
 	change := func(image string) {
 		t.Helper()
-		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop"}}
+		app := &v1alpha1.Application{Name: "web", Namespace: "shop"}
 		patch := client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"image":"`+image+`"}}`))
 		if err := cluster.Patch(t.Context(), app, patch); err != nil {
 			t.Fatal(err)

@@ -76,7 +76,7 @@ func TestBlockShowsOrdinaryValuesWhole(t *testing.T) {
 	} {
 		var out strings.Builder
 		tc.conflict.Field = ".field"
-		WriteBlocks(cli.Screen{Out: &out, Terminal: cli.Terminal{Width: 80}}, []conflicts.Conflict{tc.conflict}, time.Time{})
+		WriteBlocks(cli.Screen{Out: &out, Width: 80}, []conflicts.Conflict{tc.conflict}, time.Time{})
 		if want := "  .field\n    Live          " + tc.live + "\n    Application   " + tc.desired + "\n" + tc.note; out.String() != want {
 			t.Errorf("%s: got\n%swant\n%s", name, &out, want)
 		}

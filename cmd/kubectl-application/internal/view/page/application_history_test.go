@@ -31,8 +31,8 @@ func released(s *snapshot.State) {
 		s.App.Status.History = append(s.App.Status.History, v1alpha1.Revision{Number: n, Image: fmt.Sprint("a:", n), Crashed: n == 4})
 	}
 	for _, n := range []int{1, 3, 4, 5, 6} {
-		rs := appsv1.ReplicaSet{}
-		rs.Annotations = map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(n)}
+		rs := appsv1.ReplicaSet{
+			Annotations: map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(n)}}
 		rs.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "proxy:1"}, {Name: s.App.ContainerName(), Image: fmt.Sprint("a:", n)}}
 		s.ReplicaSets, s.Deployment.Spec.Template = append(s.ReplicaSets, rs), rs.Spec.Template
 	}

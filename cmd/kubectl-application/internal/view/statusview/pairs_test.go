@@ -43,7 +43,7 @@ func falseFor(age time.Duration, conditionType, reason, message string) func(*sn
 
 func addRestartedPod(s *snapshot.State) {
 	exit := metav1.NewTime(statustest.Now.Add(-10 * time.Second))
-	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "web-c"}}
+	pod := corev1.Pod{Name: "web-c"}
 	pod.Status.Phase = corev1.PodRunning
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
 		Name: "app", Ready: true, RestartCount: 1,

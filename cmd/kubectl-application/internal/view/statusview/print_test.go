@@ -133,7 +133,7 @@ func TestHistoryHasOneRowForEachRevision(t *testing.T) {
 			{Number: 1, Generation: 1, Image: repository + ":1", Time: metav1.NewTime(statustest.Now)},
 			{Number: 2, Generation: 2, Image: repository + second, Time: metav1.NewTime(statustest.Now)},
 		}
-		WriteHistory(cli.Screen{Out: &out, Terminal: cli.Terminal{Width: 80}}, HistoryRows(history, statustest.Now))
+		WriteHistory(cli.Screen{Out: &out, Width: 80}, HistoryRows(history, statustest.Now))
 	}
 	golden.Check(t, "history-long", out.String())
 }

@@ -56,7 +56,7 @@ func TestScreenBeginsNoLineWithARunnerCommand(t *testing.T) {
 	text := " ::error::a" + strings.Repeat(" word ::error::b ##[error]c", 10)
 	for width := 20; width <= 80; width++ {
 		var out strings.Builder
-		screen := cli.Screen{Out: &out, Terminal: cli.Terminal{Width: width}}
+		screen := cli.Screen{Out: &out, Width: width}
 		p := &Progress{}
 		p.UseScreen(screen, screen)
 		p.Print(wait.Verdict{Message: text}, []wait.PodFailure{{Heading: "Pod web-1:" + text, Details: []string{text}}})

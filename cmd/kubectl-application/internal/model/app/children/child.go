@@ -121,7 +121,7 @@ func (c *Child) WaitFor(deployment *Child) (err error) {
 	}
 	c.Wait, _, err = childplan.Check(c.App, desired.ServiceID, []childplan.Child{
 		{Row: deployment.Object.Row(), Foreign: deployment.Live},
-		{Row: c.Object.Row(), Child: endpoints.Child{Live: c.Live}},
+		{Row: c.Object.Row(), Live: c.Live},
 	})
 	return err
 }

@@ -13,7 +13,7 @@ import (
 )
 
 func TestChildExplainsWhyOperatorDoesNotWriteLiveObject(t *testing.T) {
-	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop", UID: "u-1"}, Spec: v1alpha1.ApplicationSpec{Image: "x"}}
+	app := &v1alpha1.Application{Name: "web", Namespace: "shop", UID: "u-1", Spec: v1alpha1.ApplicationSpec{Image: "x"}}
 	ours := metav1.OwnerReference{APIVersion: v1alpha1.SchemeGroupVersion.String(), Kind: v1alpha1.Kind, Name: "web", UID: "u-1", Controller: new(true)}
 	earlier, foreign := ours, ours
 	earlier.UID = "u-0"

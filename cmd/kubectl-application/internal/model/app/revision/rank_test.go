@@ -68,7 +68,7 @@ func TestRankPrefersRevisionsThatServedAndOmitsBadOnes(t *testing.T) {
 						rs.Status.AvailableReplicas++
 					}
 					owners := []metav1.OwnerReference{{UID: rs.UID, Controller: new(true)}}
-					s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{OwnerReferences: owners}, Status: status})
+					s.Pods = append(s.Pods, corev1.Pod{OwnerReferences: owners, Status: status})
 				}
 				s.ReplicaSets = append(s.ReplicaSets, *rs)
 			}

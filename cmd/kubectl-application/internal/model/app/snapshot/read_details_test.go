@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -29,7 +28,7 @@ func TestStatusTakesFourRoundTripsAndAFailedReadCancelsNoOther(t *testing.T) {
 		app.Spec.DisruptionBudget = &v1alpha1.DisruptionBudget{}
 		deployment := fixture.Deployment()
 		deployment.Spec.Selector = app.Selector()
-		other := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: "other"}}
+		other := &policyv1.PodDisruptionBudget{Namespace: app.Namespace, Name: "other"}
 		cluster := fake.NewClientBuilder().WithScheme(kube.Scheme()).WithObjects(app, deployment, fixture.Service(), other).Build()
 
 		denied := errors.New("denied")

@@ -274,11 +274,11 @@ func (a adviser) forNote(f *toolapply.Finding) []option {
 }
 
 func keepLive(edit conflicts.ManifestEdit, description string) option {
-	return option{Resolution: conflicts.Resolution{Outcome: conflicts.KeepLive, ManifestEdit: edit, Description: description}}
+	return option{Outcome: conflicts.KeepLive, ManifestEdit: edit, Description: description}
 }
 
 func useDesired(description string) option {
-	return option{Resolution: conflicts.Resolution{Outcome: conflicts.UseDesired, Description: description}}
+	return option{Outcome: conflicts.UseDesired, Description: description}
 }
 
 // take returns the option that gives a field to the tool. The format has one verb, for the tool's manager.

@@ -55,7 +55,7 @@ type Unresolved struct {
 func FindEdit(
 	application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, options Options,
 ) (*Kept, error) {
-	k := &Kept{Edit: Edit{Edited: application}, ByHand: map[Unresolved]string{}, all: all}
+	k := &Kept{Edited: application, ByHand: map[Unresolved]string{}, all: all}
 	for _, child := range all {
 		withDryRun := *child
 		withDryRun.DryRunApply = options.DryRunApply

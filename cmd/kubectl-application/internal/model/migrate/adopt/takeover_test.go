@@ -49,7 +49,7 @@ func TestTakeoverMovesOnlyClaimsOnDesiredValuesAndDefaults(t *testing.T) {
 			live := deployment("args: [hotfix], env: [{name: EMPTY}, {name: FOREIGN}]")
 			live.SetManagedFields([]metav1.ManagedFieldsEntry{entry(v1alpha1.FieldManager, key+`"f:image":{}`), entry(tc.manager, tc.owned)})
 			child, err := children.New(
-				&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: v1alpha1.ApplicationSpec{Image: "a"}},
+				&v1alpha1.Application{Name: "web", Spec: v1alpha1.ApplicationSpec{Image: "a"}},
 				appobject.Deployment, live)
 			if err != nil {
 				t.Fatal(err)

@@ -19,7 +19,7 @@ const uid = types.UID("u-1")
 // application returns the state of an Application whose Deployment belongs to this owner.
 func application(t *testing.T, name string, owner types.UID, change func(*v1alpha1.Application)) *snapshot.State {
 	t.Helper()
-	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, UID: uid}}
+	app := &v1alpha1.Application{Namespace: "shop", Name: name, UID: uid}
 	app.Spec.Image = "nginx"
 	change(app)
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)

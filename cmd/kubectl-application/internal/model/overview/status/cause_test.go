@@ -173,7 +173,7 @@ func TestReportWarnsOfBudgetsThatSelectTheSamePods(t *testing.T) {
 	} {
 		s := statustest.State(statustest.NotSynced(v1alpha1.ReasonForbidden, "")) // the warning does not depend on being in sync
 		s.Deployment.Spec.Template.Labels = map[string]string{"app": "web"}
-		s.Pods = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": "web", "mesh": "sidecar"}}}}
+		s.Pods = []corev1.Pod{{Labels: map[string]string{"app": "web", "mesh": "sidecar"}}}
 		for _, manifest := range tc.budgets {
 			budget := &policyv1.PodDisruptionBudget{}
 			if err := yaml.Unmarshal([]byte(manifest), budget); err != nil {

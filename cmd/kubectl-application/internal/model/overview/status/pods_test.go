@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/overview/status/statustest"
@@ -79,7 +78,7 @@ func TestSuggestedCommandFitsStateOfPod(t *testing.T) {
 		{"missing-volume", 15 * time.Second, describe, false},
 	} {
 		r := reportOnPods(0, corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: corev1.PodSpec{NodeName: "worker"}, Status: podstatuses.Load(c.recording, statustest.Now.Add(-c.age)),
+			Name: "web", Spec: corev1.PodSpec{NodeName: "worker"}, Status: podstatuses.Load(c.recording, statustest.Now.Add(-c.age)),
 		})
 		got := ""
 		if r.Next != nil {

@@ -39,7 +39,7 @@ func pod(name string, phase corev1.PodPhase, inits, containers []corev1.Containe
 		}
 		return all
 	}
-	return corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{
+	return corev1.Pod{Name: name, Status: corev1.PodStatus{
 		Phase: phase, InitContainerStatuses: statuses("init", inits), ContainerStatuses: statuses("app", containers),
 	}}
 }
@@ -55,8 +55,8 @@ func TestSuggestedCommandAddressesFirstProblem(t *testing.T) {
 	foreign := func(selector string) func(*snapshot.State) {
 		return func(s *snapshot.State) {
 			content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&appsv1.Deployment{
-				ObjectMeta: metav1.ObjectMeta{Name: "web"},
-				Spec:       appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": selector, "owner": "application-operator"}}},
+				Name: "web",
+				Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": selector, "owner": "application-operator"}}},
 			})
 			content["kind"] = "Deployment"
 			intent, err := children.DesiredIntent(s.App, appobject.Deployment)

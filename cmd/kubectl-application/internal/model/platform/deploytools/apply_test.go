@@ -14,7 +14,7 @@ import (
 const apply, update = metav1.ManagedFieldsOperationApply, metav1.ManagedFieldsOperationUpdate
 
 func entry(name string, operation metav1.ManagedFieldsOperationType, paths ...fieldpath.Path) managedfields.Entry {
-	return managedfields.Entry{Manager: managedfields.Manager{Name: name, Operation: operation}, Fields: fieldpath.NewSet(paths...)}
+	return managedfields.Entry{Name: name, Operation: operation, Fields: fieldpath.NewSet(paths...)}
 }
 
 func TestEachToolMigratesOnlyItsKnownManagedFieldsEntries(t *testing.T) {

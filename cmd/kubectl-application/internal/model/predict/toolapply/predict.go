@@ -34,7 +34,7 @@ type prediction struct {
 }
 
 func newPrediction(c *kube.Client, method deploytools.Method, manifest, live *unstructured.Unstructured) (*prediction, error) {
-	p := &prediction{Forecast: Forecast{Live: live, Method: method}, client: c, manifest: kube.WithoutServerMetadata(method.Marked(manifest, live))}
+	p := &prediction{Live: live, Method: method, client: c, manifest: kube.WithoutServerMetadata(method.Marked(manifest, live))}
 	p.manifest.SetNamespace(live.GetNamespace())
 	p.manifest.SetUID(manifest.GetUID()) // the API server rejects the UID of another object, so the dry run must have it
 	p.normalizedManifest = AsStored(p.manifest)

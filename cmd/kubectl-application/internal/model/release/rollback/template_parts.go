@@ -78,7 +78,7 @@ func changesBetween(path fieldpath.Path, before, after any) (changes []change) {
 	}
 	isNewItem := before == nil && isItem(path)
 	if isNewItem || len(partsOf(path, after)) == 0 {
-		return []change{{Step: spec.Step{Path: path, Before: before, After: after}}}
+		return []change{{Path: path, Before: before, After: after}}
 	}
 	inBefore := indexParts(path, before)
 	inAfter := indexParts(path, after)

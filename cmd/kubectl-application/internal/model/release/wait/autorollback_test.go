@@ -163,7 +163,7 @@ func TestOnlyTheFailingPodsOfThisReleaseAreRolledBack(t *testing.T) {
 		"an old rollout that the history lacks":     {edits: []edit{tooMany, completed(-time.Hour)}, refusal: "already rolled out at"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tracker := &Tracker{Release: Release{PodsFirst: true, AllowYielded: true}, Start: start, Timeout: timeout}
+			tracker := &Tracker{PodsFirst: true, AllowYielded: true, Start: start, Timeout: timeout}
 			if c.checksOnce {
 				tracker.Timeout = 0
 			}

@@ -65,7 +65,7 @@ func TestReleaseIsJudgedWhileOthersPauseOrScaleTheDeployment(t *testing.T) {
 		"zero after an exit on termination":  {reads: [][]edit{{unavailable, exited(3), terminating}, {zero}}, want: Succeeded},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tracker := &Tracker{Release: Release{PodsFirst: !c.withoutRollback}, Start: start, Timeout: time.Hour}
+			tracker := &Tracker{PodsFirst: !c.withoutRollback, Start: start, Timeout: time.Hour}
 			var v Verdict
 			for i, edits := range c.reads {
 				v, _ = tracker.Judge(released(edits...), start.Add(time.Duration(i)*time.Second))

@@ -32,8 +32,8 @@ func setCondition(o *observation, conditionType string, status metav1.ConditionS
 func rolledOut() observation {
 	o := observation{
 		app: &v1alpha1.Application{
-			ObjectMeta: metav1.ObjectMeta{Name: "web", UID: "1", Generation: 2, ManagedFields: entry("author", `{"f:spec":{"f:image":{}}}`, written)},
-			Spec:       v1alpha1.ApplicationSpec{Image: "a:2"},
+			Name: "web", UID: "1", Generation: 2, ManagedFields: entry("author", `{"f:spec":{"f:image":{}}}`, written),
+			Spec: v1alpha1.ApplicationSpec{Image: "a:2"},
 		},
 		deployment: &appsv1.Deployment{Status: appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1, AvailableReplicas: 1}},
 	}
@@ -89,7 +89,7 @@ func TestRolloutIsJudgedPendingSucceededOrFailed(t *testing.T) {
 		meta.FindStatusCondition(o.app.Status.Conditions, v1alpha1.ConditionReady).Message =
 			"Pods are unavailable: a probe fails. Deployment web has yet to create pods of the new template"
 		o.deployment = &appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: appsv1.DeploymentSpec{Replicas: new(int32(10))},
+			Name: "web", Spec: appsv1.DeploymentSpec{Replicas: new(int32(10))},
 			Status: appsv1.DeploymentStatus{Replicas: 10, UpdatedReplicas: 10, AvailableReplicas: 8, UnavailableReplicas: 2},
 		}
 	}

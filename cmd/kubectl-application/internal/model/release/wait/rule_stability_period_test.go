@@ -59,7 +59,7 @@ func TestDefaultPeriodIsTheLongestNeedWithinTheLimit(t *testing.T) {
 			}
 			pods := []*corev1.Pod{pod, pod, pod}
 
-			tracker := Tracker{Release: Release{StableFor: time.Minute, IsStableForDefault: true}}
+			tracker := Tracker{StableFor: time.Minute, IsStableForDefault: true}
 			got := tracker.period(pods)
 			if got.length != time.Duration(tc.seconds)*time.Second || !strings.Contains(got.reason, tc.reason) {
 				t.Errorf("got %s%s, want %d seconds for %q", got.length, got.reason, tc.seconds, tc.reason)

@@ -60,7 +60,7 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 	laterPod := func(s *snapshot.State) {
 		inStatus(notReady(v1alpha1.ReasonProgressing))(s)
 		s.Deployment.Spec.Replicas = new(int32(2))
-		s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{UID: "later", OwnerReferences: s.Pods[0].OwnerReferences}})
+		s.Pods = append(s.Pods, corev1.Pod{UID: "later", OwnerReferences: s.Pods[0].OwnerReferences})
 	}
 	// laterPodRuns adds a pod whose container, or else init container, has run for a minute and is not ready.
 	laterPodRuns := func(isInit bool) edit {
@@ -399,7 +399,7 @@ func TestJobPassesOnlyAReleaseThatStaysUp(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tracker := &Tracker{Release: Release{PodsFirst: true, FailFast: true, StableFor: time.Minute, IsStableForDefault: true}, Start: start, Timeout: time.Hour}
+			tracker := &Tracker{PodsFirst: true, FailFast: true, StableFor: time.Minute, IsStableForDefault: true, Start: start, Timeout: time.Hour}
 			if c.change != nil {
 				c.change(tracker)
 			}

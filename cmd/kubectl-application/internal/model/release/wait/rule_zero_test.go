@@ -5,7 +5,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/test/support/podstatuses"
 )
@@ -17,7 +16,7 @@ func TestOnlyANamedFailureCountsAgainstAReleaseThatIsScaledToZero(t *testing.T) 
 		"sidecar-unready": "",
 		"wrong-image":     "pod web: ImagePullBackOff",
 	} {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Status: podstatuses.Load(recording, now.Add(-time.Minute))}
+		pod := &corev1.Pod{Name: "web", Status: podstatuses.Load(recording, now.Add(-time.Minute))}
 		if got := whyNotRunning(pod, now); got != want {
 			t.Errorf("%s: got %q, want %q", recording, got, want)
 		}

@@ -13,7 +13,7 @@ import (
 func TestJobPassesGoodReleasesAndRollsTheOthersBack(t *testing.T) {
 	releasestories.Run(t, func(t *testing.T, story *releasestories.Story) {
 		t.Helper()
-		tracker := &Tracker{Release: Release{PodsFirst: true, FailFast: true, StableFor: time.Minute, IsStableForDefault: true}, Start: start, Timeout: time.Hour}
+		tracker := &Tracker{PodsFirst: true, FailFast: true, StableFor: time.Minute, IsStableForDefault: true, Start: start, Timeout: time.Hour}
 		var v Verdict
 		for second, snapshot := range story.Snapshots(start, released().ReplicaSets[1].UID) {
 			s := released()

@@ -26,11 +26,9 @@ type edit func(*snapshot.State)
 
 func replicaSet(number int, image string, created time.Time) appsv1.ReplicaSet {
 	return appsv1.ReplicaSet{
-		ObjectMeta: metav1.ObjectMeta{
-			UID:               types.UID(image),
-			CreationTimestamp: metav1.NewTime(created),
-			Annotations:       map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(number)},
-		},
+		UID:               types.UID(image),
+		CreationTimestamp: metav1.NewTime(created),
+		Annotations:       map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(number)},
 		Spec: appsv1.ReplicaSetSpec{Template: corev1.PodTemplateSpec{
 			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: image}}},
 		}},
@@ -51,13 +49,11 @@ func released(edits ...edit) *snapshot.State {
 	s.Deployment.Spec.Template = *current.Spec.Template.DeepCopy()
 	s.App.Status.History = []v1alpha1.Revision{{Number: 1, Generation: 1, Image: "a:1", Time: s.ReplicaSets[0].CreationTimestamp}}
 	s.Pods = []corev1.Pod{{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:            "web-1",
-			UID:             "pod",
-			OwnerReferences: []metav1.OwnerReference{{UID: current.UID, Controller: new(true)}},
-		},
-		Spec:   current.Spec.Template.Spec,
-		Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Name: "app", Ready: true}}},
+		Name:            "web-1",
+		UID:             "pod",
+		OwnerReferences: []metav1.OwnerReference{{UID: current.UID, Controller: new(true)}},
+		Spec:            current.Spec.Template.Spec,
+		Status:          corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Name: "app", Ready: true}}},
 	}}
 	for _, edit := range edits {
 		edit(s)

@@ -54,7 +54,7 @@ func Waiting(reason string, ended bool) func(*snapshot.State) {
 				status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1}
 			}
 			s.Pods = append(s.Pods, corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}},
+				Name: name, Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}},
 			})
 		}
 	}
