@@ -109,8 +109,31 @@ var _ = Describe("While a load balancer waits for a release,", withControllers, 
 		mustKubectl(ctx, "annotate", "deployment/web", v1alpha1.AnnotationAdopt+"=web")
 		givenHandled(ctx, "{image: 'web:2', containerName: web, selector: {matchLabels: {app: web}}, port: 8080, expose: LoadBalancer}")
 		awaitConflicts(ctx)
+		Expect(oneLine(plugin(ctx, "conflicts", "web").stdout)).To(ContainSubstring("They also apply to pods that you keep"))
 		succeeds(ctx, "keep", "web", "--all", "--yes")
 		expectPods(ctx, v1alpha1.ReasonSynced, "web:1")
+	})
+
+	It("no screen offers to yield a pod field to a controller", func(ctx SpecContext) {
+		const offer = `"conflictPolicy":"Yield"`
+		releaseWorkingRevision(ctx, running)
+		edit(ctx, "image-updater", theDeployment(ctx), containerPatch("args: [--debug]"))
+		awaitConflicts(ctx)
+		Expect(plugin(ctx, "conflicts", "web").stdout).To(ContainSubstring(offer))
+
+		givenHandled(ctx, release)
+		Expect(oneLine(plugin(ctx, "conflicts", "web").stdout)).To(And(Not(ContainSubstring(offer)), ContainSubstring("would apply to pods with the live values")))
+		Expect(plugin(ctx, "conflicts", "web", "--output=json").stdout).NotTo(ContainSubstring("yield it"))
+	})
+
+	It("the earlier manifest and the end of its conflict lead back", func(ctx SpecContext) {
+		givenRevisions(ctx)
+		besideHotfix(ctx)
+		Expect(oneLine(plugin(ctx, "rollback", "web", "--yes").stderr)).To(ContainSubstring("and end any conflict that remains"))
+		givenHandled(ctx, running)
+		succeeds(ctx, "take", "web", "--all", "--yes")
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:1 --plain")
+		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
 	})
 })
 

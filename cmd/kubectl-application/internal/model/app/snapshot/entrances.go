@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/reported"
 	"mycompany.io/application-operator/controllers/childplan"
 )
 
@@ -13,6 +14,9 @@ func (s *State) WaitingEntrances() string {
 	if s.App.Spec.Expose == "" { // a route requires expose too
 		return ""
 	}
+
+	// Once the operator has applied the spec, a remaining difference comes from admission.
+	isPending := s.App.Spec.Paused || !reported.IsApplied(s.App)
 	var planned []childplan.Child
 	for _, child := range s.Children {
 		action, err := child.Action()
@@ -21,7 +25,7 @@ func (s *State) WaitingEntrances() string {
 		}
 		// No plan shows that a pause, a policy or a stopped operator holds the release back, so any pending apply counts.
 		c := action.Child()
-		if child.Object == appobject.Deployment && len(c.Steps) > 0 {
+		if isPending && child.Object == appobject.Deployment && len(c.Steps) > 0 {
 			c.Stuck = true
 		}
 		planned = append(planned, c)
