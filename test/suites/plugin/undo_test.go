@@ -189,7 +189,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 
 	It("stays under Yield", func(ctx SpecContext) { givenUndo(ctx, badArguments, "conflictPolicy: Yield") })
 
-	It("stays under a policy that mirrors images", func(ctx SpecContext) {
+	mirrorImages := func(ctx context.Context) {
 		webhook, err := env.ServeMutating(ctx, namespace, func(*admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 			patch := `[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "mirror/a:1"}]`
 			return &admissionv1.AdmissionResponse{Allowed: true, PatchType: new(admissionv1.PatchTypeJSONPatch), Patch: []byte(patch)}
@@ -199,7 +199,29 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		Eventually(ctx, func(ctx context.Context) string {
 			return kubectlInNamespace(ctx, "", "create", "deployment", "probe", "--image=a:1", "--dry-run=server", "--output=yaml")
 		}).Should(ContainSubstring("mirror/a:1"))
+	}
 
+	It("stays for a committed hotfix beside a scale, under a policy that mirrors images", func(ctx SpecContext) {
+		mirrorImages(ctx)
+		releaseWorkingRevision(ctx, withFields("replicas: 1"))
+		runHere(ctx, "kubectl scale deployment/web --replicas=2 && kubectl set env deployment/web DEBUG=1")
+		awaitHistory(ctx)
+		givenHandled(ctx, withFields("replicas: 1", badVariable))
+		undoRollout(ctx)
+		newBarrier(ctx)(ctx)
+		scale(ctx, "kubectl", 1)
+		expectPods(ctx, isUndone, "mirror/a:1")
+	})
+
+	It("is reversed if the release has only reordered a list", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, withFields("env: [{name: A, value: a}, {name: B, value: b}]"))
+		releaseWorkingRevision(ctx, withFields("env: [{name: B, value: b}, {name: A, value: a}]"))
+		undoRollout(ctx)
+		Eventually(ctx, theContainer).Should(HaveField("Env", HaveExactElements(HaveField("Name", "B"), HaveField("Name", "A"))))
+	})
+
+	It("stays under a policy that mirrors images", func(ctx SpecContext) {
+		mirrorImages(ctx)
 		givenBadRelease(ctx, badArguments, "replicas: 1")
 		undoRollout(ctx)
 		expectPods(ctx, isUndone, "mirror/a:1")
