@@ -164,7 +164,7 @@ func (c change) operation() any {
 	for _, element := range c.path {
 		pointer = pointer.AppendToken(fmt.Sprint(element))
 	}
-	operation := map[string]any{"op": c.op, "path": pointer}
+	operation := map[string]any{"op": c.op, "path": string(pointer)}
 	if c.op == "add" {
 		operation["value"] = c.value
 	}

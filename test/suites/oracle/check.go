@@ -20,6 +20,9 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 	}
 	var problems []*failure
 	pods, ports := expectedVerdict(s.app, deployment, s.children[deployment]), expectedVerdict(s.app, service, s.children[service])
+	if status, _ := s.app.Object["status"].(map[string]any); pods.mayBeRejected && condition(status, "Synced")["reason"] == reasonInvalid {
+		pods.reason = reasonInvalid
+	}
 	if ports.reason == reasonResourceExists && s.children[deployment] == nil && s.children[service].GetLabels()["app.kubernetes.io/managed-by"] == operatorName &&
 		metav1.GetControllerOf(s.children[service]) == nil && strings.Contains(fmt.Sprint(s.app.Object["status"]), "during a restore") {
 		pods = verdict{reason: reasonResourceExists, exists: new(false)} // the Service looks restored, so the operator waits for the Deployment's restore

@@ -37,6 +37,9 @@ type verdict struct {
 	abandoned bool
 	// contradictory means that the spec contradicts itself, so the operator applies nothing.
 	contradictory bool
+	// mayBeRejected means that a stopped Deployment would be invalid with the spec. The operator applies it only if it has a release,
+	// which a snapshot does not show.
+	mayBeRejected bool
 }
 
 // The reasons of the Synced condition. If the children have different reasons, the condition has the most severe.
@@ -114,6 +117,8 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 		return result
 	case len(conflicting) > 0 && !yields(spec):
 		result.reason = reasonFieldConflict
+		isOnOtherField := func(c conflict) bool { return c.field != replicasPath }
+		result.mayBeRejected = flat[replicasPath] == int64(0) && !slices.ContainsFunc(conflicting, isOnOtherField) && !valid(kind, after)
 	case !valid(kind, after):
 		result.reason = reasonInvalid
 	default:

@@ -56,7 +56,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 		{name: "a scale", command: "scale NAME --replicas=5", more: share, want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
 		{name: "a scale without a policy", command: "scale NAME --replicas=5", want: []string{"which is 5", remedy}},
 		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", more: share, want: []string{"api:2.1.1", "api:2.1.0", remedy, absorb}},
-		{name: "a scale to zero", command: "scale NAME --replicas=0", more: share, want: []string{"api:2.1.0 again", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
+		{name: "a scale to zero", command: "scale NAME --replicas=0", more: share, want: []string{"starts registry.example/shop/api:2.1.0", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
 		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", more: share, want: []string{"env LOG_LEVEL", "env SKIP_AUTH", remedy, absorb}},
 		{name: "a failing image", command: "set image NAME app=" + unpullableImage, more: share, want: []string{"which is", "cannot pull", remedy, absorb}},
 		{name: "an undo", command: undo, more: share, want: afterUndo},
@@ -77,7 +77,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 	var lengths []int
 	for n, h := range hotfixes {
 		command := "kubectl application resolve " + appOf(n) + " --namespace=" + namespace
-		inOrder := MatchRegexp(`^Releases are blocked.*\Q%s\E.* \Q%s\E$`, strings.Join(h.want, `\E.*\Q`), command)
+		inOrder := MatchRegexp(`^(Releases are blocked|No pod starts).*\Q%s\E.* \Q%s\E$`, strings.Join(h.want, `\E.*\Q`), command)
 		var message string
 		Eventually(ctx, func() string {
 			message = namedApp(appOf(n)).read(ctx).Status.Message

@@ -66,6 +66,33 @@ var _ = Describe("While the Deployment is scaled to zero,", withControllers, fun
 		Expect(theContainer(ctx).Image).To(Equal("a:hotfix"))
 	})
 
+	It("a held undo still blocks a release that keeps the image, and a file with zero replicas leads on", func(ctx SpecContext) {
+		withLevel := func(level, count string, more ...string) string {
+			return withFields(append(more, "env: [{name: LEVEL, value: "+level+"}]", "replicas: "+count)...)
+		}
+		releaseWorkingRevision(ctx, withLevel("old", "2"))
+		releaseWorkingRevision(ctx, withLevel("old", "2", badArguments))
+		undoRollout(ctx)
+		expectPods(ctx, isUndone, "a:1 LEVEL")
+		stop(ctx)
+		givenHandled(ctx, withLevel("new", "2"))
+		Expect(syncedMessage(ctx)).To(And(HavePrefix("Releases are blocked"), ContainSubstring("Ending the conflict also deploys new pod settings")))
+
+		givenSynced(ctx, withLevel("new", "0"))
+		Expect(theContainer(ctx).Env).To(ConsistOf(HaveField("Value", "new")))
+		givenSynced(ctx, withLevel("new", "2"))
+		Eventually(ctx, podUIDs).Should(HaveLen(2))
+	})
+
+	It("a release that a higher count has blocked reaches the template too", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, running)
+		scale(ctx, "kubectl", 3)
+		awaitConflicts(ctx)
+		givenHandled(ctx, release)
+		stop(ctx)
+		Eventually(ctx, theContainer).Should(HaveField("Image", "a:2"))
+	})
+
 	DescribeTable("a change by hand stays without a release,", func(ctx SpecContext, change string) {
 		const probe = "livenessProbe: {tcpSocket: {port: 1}}"
 		releaseWorkingRevision(ctx, withFields("replicas: 2"))
