@@ -127,7 +127,9 @@ var _ = DescribeTable("No redacted screen shows a secret that another program qu
 	for _, screen := range redactedScreens {
 		shown[screen] = output(screen + " --redact")
 	}
-	if !isDenial { // a job prints a denial, as kubectl does
+	if isDenial {
+		Expect(shown["diff --filename=FILE"]).To(ContainSubstring("without --redact"))
+	} else { // a job prints a denial, as kubectl does
 		shown["a job's rollback"] = output("rollback web --to-revision=1 --yes --dry-run=server")
 		shown["a job's wait"] = output("wait web --timeout=0")
 	}
@@ -198,6 +200,8 @@ var _ = Describe("A job's log", withControllers, func() {
 		Entry("a missing volume", "missing-volume", "FailedMount", `MountVolume.SetUp failed for volume "tls" : secret "keys" not found`),
 		Entry("a failed probe", "readiness", "Unhealthy", "Readiness probe failed: HTTP probe failed with statuscode: 503"),
 		Entry("a refused probe", "liveness", "Unhealthy", `Liveness probe failed: Get "http://10.0.0.7:80/up": dial tcp 10.0.0.7:80: connect: connection refused`),
+		Entry("a wrong gRPC service", "readiness", "Unhealthy",
+			"Readiness probe failed: error: health rpc probe failed: rpc error: code = NotFound desc = unknown service"),
 		Entry("a gRPC probe", "readiness", "Unhealthy", `Readiness probe failed: timeout: failed to connect service "10.0.0.7:9000" within 1s: context deadline exceeded`),
 	)
 
@@ -213,10 +217,17 @@ var _ = Describe("A job's log", withControllers, func() {
 		Entry("an invalid field", "true", "nodeSelector: {a: 'not valid'}, ", `Invalid value: "not valid"`),
 	)
 
+	It("lacks the warning of a webhook about an import", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, specWithSecrets("a:1"))
+		mustKubectl(ctx, "create", "deployment", "plain", "--image=a:1")
+		inAdmission("deployments", admissionv1.AdmissionResponse{Allowed: true, Warnings: []string{quotedSecrets}})(ctx)
+		Expect(plugin(ctx, "import", "plain").stderr).To(And(ContainSubstring("a warning of the API server is hidden"), Not(ContainSubstring(formerSecret))))
+	})
+
 	It("has the output of a probe with --logs", func(ctx SpecContext) {
 		inPodEvent("readiness", "Unhealthy", "Readiness probe failed: no login with %s")(ctx)
 		_, kubeconfig := serveLogs(logText("started"))
-		Expect(plugin(ctx, "wait", "web", "--timeout=0").stderr).To(ContainSubstring("Readiness probe failed: ***"))
+		Expect(plugin(ctx, "wait", "web", "--timeout=0").stderr).To(And(ContainSubstring("Readiness probe failed: ***"), ContainSubstring("add --logs")))
 		Expect(plugin(ctx, "wait", "web", "--timeout=0", "--logs", kubeconfig).stderr).To(ContainSubstring("no login with"))
 	})
 })

@@ -42,6 +42,11 @@ func (p *Progress) LogUnreadable(pod, container string, err error) {
 	p.Warn(printable.Bound(fmt.Sprintf("cannot read the log of container %s in pod %s: %v", container, pod, err), maxLogLine))
 }
 
+// ExplainHidden names the flag that would have printed the hidden texts about pods.
+func (p *Progress) ExplainHidden() {
+	p.ErrOut.Text("Text that can quote a secret is hidden. To print it, add --logs to this command.")
+}
+
 // SuggestLogs names the flag that would have printed the log which a rollback deletes.
 func (p *Progress) SuggestLogs() {
 	p.ErrOut.Text("The rollback deletes the failed pods and their logs. To print the end of the log first, add --logs to this command.")
