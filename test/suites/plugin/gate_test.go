@@ -142,8 +142,10 @@ var _ = Describe("The advice of the gate", withControllers, func() {
 })
 
 var _ = Describe("Among the files of a release,", withControllers, func() {
-	const settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}"
-	app := manifest("{image: 'a:1'}")
+	const (
+		settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}"
+		app      = "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {image: 'a:1'}}"
+	)
 
 	DescribeTable("diff exits", func(ctx SpecContext, code int, files ...string) {
 		givenSynced(ctx, "{image: 'a:1'}")
@@ -155,6 +157,7 @@ var _ = Describe("Among the files of a release,", withControllers, func() {
 	},
 		Entry("with 0 if one file has no Application", 0, settings, app),
 		Entry("with 1 if the Application after such a file changes", 1, settings, strings.Replace(app, "a:1", "a:2", 1)),
+		Entry("with 0 beside an Application of Argo CD", 0, "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop}}", app),
 		Entry("with 2 if no file has an Application", 2, settings, settings),
 		Entry("with 2 for a misspelt kind", 2, strings.Replace(app, "Application", "Aplication", 1), app),
 		Entry("with 2 for a misspelt group", 2, strings.Replace(app, "mycompany", "mycompny", 1), app),
