@@ -21,7 +21,7 @@ func (j *journey) givenUndo(by tool, good, bad, reason string) []string {
 // revertAndRelease reverts the bad commit, which must replace no pod, and then releases.
 func (j *journey) revertAndRelease(by tool, good string, pods []string) {
 	j.t.Helper()
-	by.deploy(j, inWave(0, "web", good))
+	by.syncByHand(j, inWave(0, "web", good)) // the stand-in for Argo CD's server-side diff misses a mere removal
 	j.run("wait", "web")
 	j.Expect(j.uids("pods")).To(Equal(pods))
 
