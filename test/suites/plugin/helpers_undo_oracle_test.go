@@ -75,7 +75,7 @@ func (s sweptPods) has(file sweptPods) bool {
 
 func (s sweptPods) equals(other sweptPods) bool { return s.has(other) && other.has(s) }
 
-// undoOracle says what a team may expect after its steps.
+// undoOracle predicts the pods and the status that a team may expect after its steps.
 type undoOracle struct {
 	file               sweptPods
 	count, countInFile int32
