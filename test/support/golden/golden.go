@@ -15,9 +15,17 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 // Check fails the test if got differs from the content of testdata/name.
 func Check(t testing.TB, name, got string) {
 	t.Helper()
+	if diff := cmp.Diff(Read(t, name, got), got); diff != "" {
+		t.Errorf("%s differs (-want +got):\n%s", filepath.Join("testdata", name), diff)
+	}
+}
+
+// Read returns the content of testdata/name, for a test that describes the difference itself. Under -update, it first writes got.
+func Read(t testing.TB, name, got string) string {
+	t.Helper()
 	file := filepath.Join("testdata", name)
 	if *update {
-		if err := os.MkdirAll("testdata", 0o755); err != nil {
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			t.Fatal(err)
 		}
 		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
@@ -28,7 +36,5 @@ func Check(t testing.TB, name, got string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(string(want), got); diff != "" {
-		t.Errorf("%s differs (-want +got):\n%s", file, diff)
-	}
+	return string(want)
 }

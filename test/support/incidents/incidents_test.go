@@ -1,0 +1,58 @@
+package incidents
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+func TestEachPromiseNoticesItsFault(t *testing.T) {
+	state := func(pods string, count int32) State {
+		parts := strings.Split(pods, "+")
+		return State{Pods: Pods{Image: parts[0], Variables: parts[1:]}, Count: count}
+	}
+	first, added, fixed, stopped := state("web:0", 2), state("web:0+R1", 2), state("web:fix1", 2), state("web:0", 0)
+	public := fixed
+	public.Service = corev1.ServiceTypeLoadBalancer
+	type step struct {
+		command      Command
+		sent, result State
+	}
+
+	for want, steps := range map[string][]step{
+		"no value of a hotfix is lost":        {{SetImage, fixed, first}},
+		"a scale stays":                       {{Scale0, stopped, first}},
+		"an undo stays":                       {{ReleaseEnv, first, added}, {Undo, first, added}},
+		"no old pod starts after a stop":      {{Scale0, stopped, stopped}, {ReleaseImage, stopped, stopped}, {Scale2, first, state("web:2", 2)}},
+		"a waiting release publishes nothing": {{SetImage, fixed, fixed}, {ReleaseEnv, fixed, fixed}, {Publish, fixed, public}},
+	} {
+		incident := Start(v1alpha1.ConflictAbort)
+		incident.Last().Sent, incident.Last().Result = first, first
+		for _, step := range steps {
+			incident, _ = incident.Then(step.command)
+			incident.Last().Sent, incident.Last().Result = step.sent, step.result
+		}
+		if diff := cmp.Diff([]string{want}, incident.Broken()); diff != "" {
+			t.Errorf("the broken promises differ (-want +got):\n%s", diff)
+		}
+	}
+}
+
+func TestDifferencesBeginWithTheShortestSequence(t *testing.T) {
+	row := func(commands, reason string) Row {
+		return Row{Commands: commands, Result: [...]string{"a", "a", "2", "ClusterIP", reason}}
+	}
+	recorded := Parse(Table{row("publish", "Synced"), row("publish undo", "Synced"), row("scale-0", "Synced")}.String())
+	now := Table{row("publish", "Synced"), row("scale-0", "FieldConflict")}
+	want := []string{
+		"scale-0\n  recorded: a | a | 2 | ClusterIP | Synced\n  now:      a | a | 2 | ClusterIP | FieldConflict",
+		"publish undo\n  recorded: a | a | 2 | ClusterIP | Synced\n  now:      no row",
+	}
+	if diff := cmp.Diff(want, now.Differences(recorded)); diff != "" {
+		t.Errorf("the differences are wrong (-want +got):\n%s", diff)
+	}
+}
