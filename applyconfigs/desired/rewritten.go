@@ -20,8 +20,8 @@ var rewritten = []struct {
 	{objectAnnotation("field.cattle.io/publicEndpoints"), "Rancher"},
 	{objectAnnotation("cloud.google.com/neg-status"), "GKE"},
 	{objectAnnotation(corev1.LastAppliedConfigAnnotation), `"kubectl apply"`},
-	{objectAnnotation("deployment.kubernetes.io/revision"), deploymentController},
-	{objectAnnotation("deployment.kubernetes.io/revision-history"), deploymentController},
+	{objectAnnotation(RevisionAnnotation), deploymentController},
+	{objectAnnotation(RevisionHistoryAnnotation), deploymentController},
 	{objectAnnotation("deployment.kubernetes.io/desired-replicas"), deploymentController},
 	{objectAnnotation("deployment.kubernetes.io/max-replicas"), deploymentController},
 }

@@ -62,6 +62,17 @@ var PodTemplatePath = fieldpath.MakePathOrDie("spec", "template")
 // IsOnPods reports whether the field is within the pod template.
 func (c Conflict) IsOnPods() bool { return managedfields.IsWithin(c.Path, PodTemplatePath) }
 
+// ChangesPods reports whether the difference changes the pod template of a workload, and so replaces its pods.
+func (d Difference) ChangesPods() (changes bool) {
+	d.Changed.Union(d.Extra).Iterate(func(path fieldpath.Path) {
+		// A manager that claims a part of a list item also owns its defaulted keys.
+		if !changes {
+			changes = managedfields.IsWithin(path, PodTemplatePath) && !IsKey(path)
+		}
+	})
+	return changes
+}
+
 // IsFirm reports whether the conflict must not be yielded under any policy, because a live container would stay in
 // place of a desired one. The old container would keep running, and no later change of the spec would reach it.
 //

@@ -234,18 +234,7 @@ func hasOutdatedPods(intent *ownership.Intent, deployment *appsv1.Deployment) (b
 		return false, fmt.Errorf("comparing Deployment %s: %w", deployment.Name, err)
 	}
 	difference.Changed = intent.WithoutDefaults(difference.Changed) // existing pods never get the default labels
-	return difference.Untracked || ChangesPods(difference), nil
-}
-
-// ChangesPods reports whether a difference changes the pod template of a Deployment, and so replaces its pods.
-func ChangesPods(difference ownership.Difference) (changes bool) {
-	difference.Changed.Union(difference.Extra).Iterate(func(path fieldpath.Path) {
-		// A manager that claims a part of a list item also owns its defaulted keys.
-		if !changes {
-			changes = managedfields.IsWithin(path, ownership.PodTemplatePath) && !ownership.IsKey(path)
-		}
-	})
-	return changes
+	return difference.Untracked || difference.ChangesPods(), nil
 }
 
 // changesPortsOrLabels reports whether a difference can affect how a Service finds the pods. It saves the merge for nearly all edits.

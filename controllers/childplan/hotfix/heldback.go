@@ -25,13 +25,9 @@ func HeldBack(intent *ownership.Intent, live ownership.Object, conflicts []owner
 
 	// A field that admission has changed or removed is still the operator's, and so is not Missing.
 	lacking := intent.WithoutDefaults(difference.Changed.Intersection(difference.Missing))
-	conflicting := fieldpath.NewSet()
-	for _, c := range conflicts {
-		conflicting.Insert(c.Path)
-		conflicting.Insert(c.AgainstPath)
-	}
+	lacking = lacking.RecursiveDifference(HeldFields(conflicts))
 	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(live) // does not fail for an object that could be compared
-	fields = slices.DeleteFunc(managedfields.LeavesWithin(lacking.RecursiveDifference(conflicting), ownership.PodTemplatePath), func(path fieldpath.Path) bool {
+	fields = slices.DeleteFunc(managedfields.LeavesWithin(lacking, ownership.PodTemplatePath), func(path fieldpath.Path) bool {
 		value, _ := intent.Value(path)
 		if value == "" && isOfVariable(path) {
 			// The API server does not store that value. A missing variable still counts, because its name is a field too.
@@ -51,6 +47,16 @@ func HeldBack(intent *ownership.Intent, live ownership.Object, conflicts []owner
 		}
 	}
 	return fields, managedfields.LeavesWithin(parts, nil)
+}
+
+// HeldFields returns the fields that other managers hold: the desired field of each conflict, and the live one that it is against.
+func HeldFields(conflicts []ownership.Conflict) *fieldpath.Set {
+	held := fieldpath.NewSet()
+	for _, c := range conflicts {
+		held.Insert(c.Path)
+		held.Insert(c.AgainstPath)
+	}
+	return held
 }
 
 // isOfVariable reports whether a field inside a pod template is the name or the value of an environment variable.

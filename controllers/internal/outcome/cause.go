@@ -50,9 +50,9 @@ func Denial(err error) (message string, isByAdmission bool) {
 	return forbiddenObject.ReplaceAllString(message, ""), false
 }
 
-// HasSameCause reports whether two responses of the API server differ at most in their wording: they have the same class and cause,
+// hasSameCause reports whether two responses of the API server differ at most in their wording: they have the same class and cause,
 // and name the same fields. Without a named cause, the code has to be the same, too.
-func HasSameCause(a, b error) bool {
+func hasSameCause(a, b error) bool {
 	code := StatusOf(a).Code
 	if code == 0 || Classify(a) != Classify(b) || Cause(a) != Cause(b) {
 		return false

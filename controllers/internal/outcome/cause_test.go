@@ -55,7 +55,7 @@ func TestHasSameCauseIgnoresVaryingDetailsOfErrors(t *testing.T) {
 		{"another class", fixture.Invalid(), fixture.DeniedByAdmissionPolicy(), false},
 		{"no earlier error", nil, fixture.Invalid(), false},
 	} {
-		if got := HasSameCause(c.a, c.b); got != c.want {
+		if got := hasSameCause(c.a, c.b); got != c.want {
 			t.Errorf("%s: got %t", c.name, got)
 		}
 	}

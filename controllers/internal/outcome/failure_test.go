@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/desired/partial"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/ratelimit"
@@ -170,8 +171,8 @@ func TestLostRacesAndLocallyDetectedErrorsAreRecognized(t *testing.T) {
 		if got := IsLostRace(c.err); got != c.isLostRace {
 			t.Errorf("%s: IsLostRace is %t", c.name, got)
 		}
-		if got := IsLocal(c.err); got != c.isLocal {
-			t.Errorf("%s: IsLocal is %t", c.name, got)
+		if got := desired.IsInvalid(c.err); got != c.isLocal {
+			t.Errorf("%s: IsInvalid is %t", c.name, got)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/internal/ratelimit"
 )
 
@@ -23,7 +24,7 @@ const (
 func (r *Result) Schedule(backoff *ratelimit.Backoff, retry *ratelimit.Retry, state [sha256.Size]byte, now time.Time) {
 	var throttled *ratelimit.ThrottledError
 	switch {
-	case r.Err == nil, IsLocal(r.Err): // only an event changes the outcome
+	case r.Err == nil, desired.IsInvalid(r.Err): // only an event changes the outcome
 		*retry = ratelimit.Retry{}
 	case errors.As(r.Err, &throttled):
 		retry.Postpone(now.Add(throttled.Wait))
@@ -39,7 +40,7 @@ func (r *Result) Schedule(backoff *ratelimit.Backoff, retry *ratelimit.Retry, st
 func (r *Result) backOff(backoff *ratelimit.Backoff, retry *ratelimit.Retry, state [sha256.Size]byte, now time.Time) {
 	// A webhook may word each denial differently. Keep the first error: a new message would cause a status write,
 	// whose event would trigger another reconcile.
-	if HasSameCause(retry.Err(), r.Err) {
+	if hasSameCause(retry.Err(), r.Err) {
 		r.Err = retry.Err()
 	}
 

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/history"
@@ -31,7 +32,7 @@ func (r *Reporter) AnnouncePodsFailing(
 	if deployment == nil {
 		return
 	}
-	revision := history.RevisionOf(deployment)
+	revision := desired.RevisionOf(deployment)
 
 	// After a restart, a failure that the stored status reports has already been announced.
 	if mem.failure.deployment != deployment.UID {

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/childplan/endpoints"
@@ -130,7 +131,7 @@ func (s Service) canFollowPods() bool {
 // isHeldBack reports whether a child stays as it is until somebody acts. After any other failure, the retry applies the whole spec.
 func isHeldBack(result *outcome.Result) bool {
 	if result.Err != nil {
-		return outcome.IsLocal(result.Err) || outcome.IsRejected(result.Err)
+		return desired.IsInvalid(result.Err) || outcome.IsRejected(result.Err)
 	}
 	return result.Outcome == outcome.Conflict || result.Outcome == outcome.Waiting
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/controllers/childplan/endpoints"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/status/message/phrase"
 )
@@ -16,7 +15,7 @@ func mutatedMessage(result *outcome.Result) string {
 	}
 	message := fmt.Sprintf("%s matches the spec except for fields that a webhook or policy has changed, or that the API server ignores: %s",
 		result.Describe(), phrase.List(mutations(result.Mutated)))
-	if !endpoints.ChangesPods(*result.Mutated) {
+	if !result.Mutated.ChangesPods() {
 		return message
 	}
 	return phrase.Sentences(message, "Once the webhook or policy is removed, change a pod field, such as spec.podAnnotations, "+

@@ -32,9 +32,9 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 			result.Describe(), row.Kind.GroupVersion(), row.Field)
 	case row != nil && row.IsOptional() && result.ReadFailed && apierrors.IsForbidden(result.Err):
 		return describeRequest(result) + wording.PhraseForbidden + cause(result.Err) + ": " + row.Rights
-	case outcome.IsLocal(result.Err) && result.Intent == nil:
+	case desired.IsInvalid(result.Err) && result.Intent == nil:
 		return InvalidSpec(result.Err)
-	case outcome.IsLocal(result.Err):
+	case desired.IsInvalid(result.Err):
 		return "The API server would reject " + result.Describe() + ": " + printable.Line(result.Err.Error(), phrase.MaxNote)
 	case errors.Is(result.Err, outcome.ErrPanicked):
 		return "The operator has a bug: its log has the details (\"Observed a panic\"). Report it, and undo the last change of the spec until it is fixed"

@@ -24,7 +24,7 @@ type Target struct {
 func (t Target) Kubectl(args ...string) string {
 	words := []string{"kubectl"}
 	if t.Kubeconfig != "" {
-		words = []string{"KUBECONFIG=" + Word(t.Kubeconfig), "kubectl"}
+		words = []string{"KUBECONFIG=" + quote(t.Kubeconfig), "kubectl"}
 	}
 	if t.Namespace != "" {
 		args = append(slices.Clip(args), "--namespace="+t.Namespace)
@@ -34,7 +34,7 @@ func (t Target) Kubectl(args ...string) string {
 		if name, value, isFlag := strings.Cut(arg, "="); isFlag && flagName.MatchString(name) {
 			lead, arg = name+"=", value
 		}
-		words = append(words, lead+Word(arg))
+		words = append(words, lead+quote(arg))
 	}
 	return strings.Join(words, " ")
 }
@@ -42,9 +42,9 @@ func (t Target) Kubectl(args ...string) string {
 // plain matches words that need no quotes in any shell, at any position.
 var plain = regexp.MustCompile(`^[A-Za-z0-9_./:,@+-][A-Za-z0-9_./:=,@%+-]*$`)
 
-// Word quotes s as one word for a POSIX shell. Unprintable characters are first replaced by visible escapes, which the
+// quote returns s as one word for a POSIX shell. Unprintable characters are first replaced by visible escapes, which the
 // shell reads as literal text, so a pasted command contains nothing that the user could not see.
-func Word(s string) string {
+func quote(s string) string {
 	s = printable.Text(s)
 	if plain.MatchString(s) {
 		return s

@@ -27,7 +27,7 @@ func expectRead(t *testing.T, texts []string) {
 	t.Helper()
 	words := make([]string, 0, len(texts))
 	for _, text := range texts {
-		words = append(words, Word(text))
+		words = append(words, quote(text))
 	}
 	for _, shell := range shells {
 		if _, err := exec.LookPath(shell); err != nil {

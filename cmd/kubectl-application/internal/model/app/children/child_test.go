@@ -72,7 +72,7 @@ func TestChildExplainsWhyOperatorDoesNotWriteLiveObject(t *testing.T) {
 	if absent.Intent != nil {
 		t.Errorf("an absent child has the intent %v, want nil", absent.Intent.Object())
 	}
-	if _, err := DesiredIntent(app, appobject.Status); err == nil {
+	if _, err := DesiredOf(app).Intent(appobject.Status); err == nil {
 		t.Error("the status is accepted as a child")
 	}
 }

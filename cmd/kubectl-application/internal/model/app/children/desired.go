@@ -63,8 +63,3 @@ func (d *Desired) Child(object appobject.ID, live *unstructured.Unstructured) (*
 func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unstructured) (*Child, error) {
 	return DesiredOf(app).Child(object, live)
 }
-
-// DesiredIntent is Desired.Intent for a caller that needs only one child of an Application.
-func DesiredIntent(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, error) {
-	return DesiredOf(app).Intent(object)
-}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/test/support/podstatuses"
 )
@@ -59,7 +60,7 @@ func TestRankPrefersRevisionsThatServedAndOmitsBadOnes(t *testing.T) {
 			}
 			for i, statuses := range c.pods {
 				rs := &appsv1.ReplicaSet{}
-				rs.Annotations = map[string]string{annotation: strconv.Itoa(i + 1)}
+				rs.Annotations = map[string]string{desired.RevisionAnnotation: strconv.Itoa(i + 1)}
 				rs.UID = types.UID(strconv.Itoa(i))
 				for _, status := range statuses {
 					rs.Status.Replicas++

@@ -14,21 +14,12 @@ import (
 	"mycompany.io/application-operator/controllers/podhealth"
 )
 
-const (
-	annotation = "deployment.kubernetes.io/revision"
-	// historyAnnotation lists the former numbers of a ReplicaSet that a later rollout has reused.
-	historyAnnotation = "deployment.kubernetes.io/revision-history"
-)
-
 // Number returns the revision of a ReplicaSet, or 0 if it has none.
-func Number(replicaSet *appsv1.ReplicaSet) int64 {
-	number, _ := strconv.ParseInt(replicaSet.Annotations[annotation], 10, 64)
-	return number
-}
+func Number(replicaSet *appsv1.ReplicaSet) int64 { return desired.RevisionOf(replicaSet) }
 
 // FirstNumber returns the earliest revision that a ReplicaSet is known to have had.
 func FirstNumber(replicaSet *appsv1.ReplicaSet) int64 {
-	first, _, _ := strings.Cut(replicaSet.Annotations[historyAnnotation], ",")
+	first, _, _ := strings.Cut(replicaSet.Annotations[desired.RevisionHistoryAnnotation], ",")
 	if number, err := strconv.ParseInt(first, 10, 64); err == nil {
 		return number
 	}
@@ -37,7 +28,7 @@ func FirstNumber(replicaSet *appsv1.ReplicaSet) int64 {
 
 // Has reports whether a ReplicaSet has, or has had, a revision number.
 func Has(replicaSet *appsv1.ReplicaSet, number int64) bool {
-	return Number(replicaSet) == number || slices.Contains(strings.Split(replicaSet.Annotations[historyAnnotation], ","), strconv.FormatInt(number, 10))
+	return Number(replicaSet) == number || slices.Contains(strings.Split(replicaSet.Annotations[desired.RevisionHistoryAnnotation], ","), strconv.FormatInt(number, 10))
 }
 
 // Find returns the ReplicaSet that has, or has had, a revision number. It returns nil if there is none.

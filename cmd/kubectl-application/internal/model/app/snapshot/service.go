@@ -3,12 +3,12 @@ package snapshot
 import (
 	"fmt"
 	"slices"
-	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ssa/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
@@ -74,7 +74,7 @@ func (s *State) releases() children.Releases {
 	for i := range s.ReplicaSets {
 		releases.Earlier = append(releases.Earlier, &s.ReplicaSets[i].Spec.Template)
 	}
-	if revision, err := strconv.Atoi(s.Deployment.Annotations["deployment.kubernetes.io/revision"]); err == nil {
+	if revision := desired.RevisionOf(s.Deployment); revision > 0 {
 		// A return to an earlier template raises the revision without a new ReplicaSet, so the two numbers cannot be compared.
 		releases.IsIncomplete = revision > 1 && len(s.ReplicaSets) <= 1
 	} else {

@@ -50,7 +50,7 @@ func (h *hotfix) children(t *testing.T) (all []*children.Child) {
 	app, err := kube.AsApplication(withSpec(t, h.spec))
 	must(t, err)
 	for _, id := range []appobject.ID{appobject.Deployment, appobject.Service} {
-		intent, err := children.DesiredIntent(app, id)
+		intent, err := children.DesiredOf(app).Intent(id)
 		if must(t, err); intent == nil {
 			continue
 		}

@@ -147,7 +147,7 @@ func desiredValue(t *testing.T, application *unstructured.Unstructured, object a
 	if err != nil {
 		t.Fatal(err)
 	}
-	intent, err := children.DesiredIntent(app, object)
+	intent, err := children.DesiredOf(app).Intent(object)
 	if err != nil {
 		t.Fatal(err)
 	}

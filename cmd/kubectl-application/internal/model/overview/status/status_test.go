@@ -59,7 +59,7 @@ func TestSuggestedCommandAddressesFirstProblem(t *testing.T) {
 				Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": selector, "owner": "application-operator"}}},
 			})
 			content["kind"] = "Deployment"
-			intent, err := children.DesiredIntent(s.App, appobject.Deployment)
+			intent, err := children.DesiredOf(s.App).Intent(appobject.Deployment)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -264,7 +264,7 @@ func TestUnknownSpecFieldDoesNotCountAsOutOfSync(t *testing.T) {
 func applied(t *testing.T, change func(container map[string]any)) *unstructured.Unstructured {
 	t.Helper()
 	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
-	intent, err := children.DesiredIntent(fixture.App(), appobject.Deployment)
+	intent, err := children.DesiredOf(fixture.App()).Intent(appobject.Deployment)
 	if err == nil {
 		err = server.ApplyObject(v1alpha1.FieldManager, intent.Object())
 	}

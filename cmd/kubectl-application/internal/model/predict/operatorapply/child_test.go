@@ -66,7 +66,7 @@ func TestChildIsReadAgainAfterConcurrentWrite(t *testing.T) {
 
 func apply(t *testing.T, server *fieldserver.Server, object appobject.ID, app *v1alpha1.Application) {
 	t.Helper()
-	intent, err := children.DesiredIntent(app, object)
+	intent, err := children.DesiredOf(app).Intent(object)
 	if err == nil {
 		err = server.ApplyObject(v1alpha1.FieldManager, intent.Object())
 	}

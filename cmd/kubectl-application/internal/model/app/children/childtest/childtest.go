@@ -65,7 +65,7 @@ func New(t *testing.T) *World {
 // response disagrees with the predicted conflicts.
 func (w *World) Reconcile(spec string) []ownership.Conflict {
 	w.t.Helper()
-	intent, err := children.DesiredIntent(w.Application(spec), appobject.Deployment)
+	intent, err := children.DesiredOf(w.Application(spec)).Intent(appobject.Deployment)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -178,7 +178,7 @@ func Child(t *testing.T, name string, s Scenario) *children.Child {
 	if err != nil {
 		t.Fatal(err)
 	}
-	intent, err := children.DesiredIntent(app, s.Object)
+	intent, err := children.DesiredOf(app).Intent(s.Object)
 	if err != nil {
 		t.Fatal(err)
 	}
