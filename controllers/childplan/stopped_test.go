@@ -36,16 +36,18 @@ func TestOnlyAStoppedDeploymentGetsAReleaseWhileItsCountConflicts(t *testing.T) 
 	for name, row := range map[string]struct {
 		spec        release
 		live        *appsv1.Deployment
+		suffix      string
 		wantApplied bool
 	}{
 		"a release at zero":           {spec: next, live: patched(0, count), wantApplied: true},
 		"a release while a pod runs":  {spec: next, live: patched(1, count)},
 		"a conflict on the pods":      {spec: next, live: patched(0, countAndArgs)},
 		"a removal without a release": {spec: running, live: withoutArgs},
+		"a release after a held undo": {spec: next, live: patched(0, count), suffix: undoneSuffix},
 		"an adoption":                 {spec: next, live: unadopted},
 	} {
 		app := row.spec.app.DeepCopy()
-		app.Status.ReleaseDigest = recorded(first, running)
+		app.Status.ReleaseDigest = recorded(first, running) + row.suffix
 		types := applyconfigurations.NewTypeConverter(scheme.Scheme)
 		action, err := Decide(Input{App: app, Row: desired.Table[0], Types: types, Intent: row.spec.intent, Live: row.live})
 		if err != nil {
