@@ -147,6 +147,14 @@ func TestCommentsOfOtherToolsStayWithTheirValues(t *testing.T) {
 			[]string{"- name: web", "  image: shop:1", "  env:", "  - name: A", "    value: -Dv=1.4.0 -Xmx1g # x-release-please-version"},
 			"value: -Dv=1.4.0 -Xmx1g # x-release-please-version\n",
 		},
+		"after a quantity that is respelt": {
+			[]string{"- name: web", "  image: shop:1", "  resources:", "    requests:", "      cpu: 0.5 # measured"},
+			"cpu: 500m # measured\n",
+		},
+		"above a long value": {
+			[]string{"- name: web", "  image: shop:1", "  env:", "  - name: A", "    " + renovate, "    value: " + strings.Repeat("-Xflag ", 20) + "-Dv=1.4.0"},
+			renovate + "\n    value: " + strings.Repeat("-Xflag ", 20) + "-Dv=1.4.0\n",
+		},
 		"around a list on one line": {
 			[]string{"- name: web", "  image: shop:1", "  " + renovate, "  args: [--theme=2.1.0] # pinned"},
 			renovate + "\n  - --theme=2.1.0 # pinned\n",
