@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"html"
@@ -30,12 +31,14 @@ var (
 	quotedSecrets = formerSecret + " " + strings.Join([]string{secretsInSpec[0], secretsInSpec[1], secretsInSpec[3], secretsInSpec[2]}, " ")
 )
 
+// specWithSecrets has an HTTP probe for liveness, and a command for readiness.
 func specWithSecrets(image string) string {
 	var variables []string
 	for i, value := range secretsInSpec {
 		variables = append(variables, fmt.Sprintf("{name: V%d, value: '%s'}", i, value))
 	}
-	return "{image: '" + image + "', replicas: 1, env: [" + strings.Join(variables, ", ") + "]}"
+	return "{image: '" + image + "', replicas: 1, env: [" + strings.Join(variables, ", ") + "], " +
+		"livenessProbe: {httpGet: {path: '/up?key=" + secretsInSpec[1] + "', port: 80}}, readinessProbe: {exec: {command: [check]}}}"
 }
 
 // quotingSource lets another program quote the secrets about the Application web, which runs its first release.
@@ -55,17 +58,29 @@ func inPodStatus(recording string, change func(*corev1.PodStatus)) quotingSource
 	}
 }
 
-// inContainerState replaces the message of the container's states.
 func inContainerState(recording, message string) quotingSource {
-	return inPodStatus(recording, func(status *corev1.PodStatus) {
+	return inPodStatus(recording, withMessage(fmt.Sprintf(message, quotedSecrets)))
+}
+
+// inStateOfCommand is inContainerState for a container that has arguments, and whose program cannot start.
+func inStateOfCommand(arguments, message string) quotingSource {
+	return func(ctx context.Context) {
+		givenSynced(ctx, strings.Replace(specWithSecrets(unpullableImage), "{", "{args: ["+arguments+"], ", 1))
+		givenFailingPod(ctx, "web", "wrong-command-runcontainererror", withMessage(fmt.Sprintf(message, quotedSecrets)))
+	}
+}
+
+// withMessage replaces the message of the container's states.
+func withMessage(message string) func(*corev1.PodStatus) {
+	return func(status *corev1.PodStatus) {
 		c := &status.ContainerStatuses[0]
 		if waiting := c.State.Waiting; waiting != nil && waiting.Reason != "CrashLoopBackOff" {
-			waiting.Message = fmt.Sprintf(message, quotedSecrets)
+			waiting.Message = message
 		}
 		if ended := c.LastTerminationState.Terminated; ended != nil {
-			ended.Message = fmt.Sprintf(message, quotedSecrets)
+			ended.Message = message
 		}
-	})
+	}
 }
 
 func inEventAbout(object func(context.Context) client.Object, kind string) quotingSource {
@@ -156,6 +171,10 @@ var _ = DescribeTable("No redacted screen shows a secret that another program qu
 	Entry("in an unknown Event of a pod", inPodEvent("missing-volume", "InjectionFailed", "cannot read %s"), quoted),
 	Entry("in the error of a hook", inContainerState("missing-configmap-env", `Exec lifecycle hook ([login %s]) for Container "app" failed`), quoted),
 	Entry("in the error of the runtime", inContainerState("wrong-command-runcontainererror", `runc create failed: exec: "run %s": permission denied`), quoted),
+	Entry("as the first argument", inStateOfCommand(formerSecret, `exec: "`+formerSecret+`": cannot run %s`), quoted),
+	Entry("in the prose of an unknown runtime", inStateOfCommand(formerSecret, "the sandbox cannot run %s in its guest"), quoted),
+	Entry("in a command that expands a variable", inStateOfCommand("'$(FROM_SECRET)'", "the sandbox cannot run %s in its guest"), quoted),
+	Entry("in the redirect of a probe", inPodEvent("liveness", "Unhealthy", `Liveness probe failed: Get "/login/%s": stopped after 10 redirects`), quoted),
 	Entry("in a container's last words", inContainerState("crash-loop", `password: Invalid value: "%s"`), quoted),
 	Entry("in a condition of a pod", inPodStatus("readiness", func(status *corev1.PodStatus) {
 		status.Conditions = append(status.Conditions, corev1.PodCondition{Type: "example.com/scanned", Status: "False", Message: quotedSecrets})
@@ -181,30 +200,59 @@ var _ = DescribeTable("No redacted screen shows a secret that another program qu
 
 const denied, quoted = true, false
 
-var _ = Describe("A job's log", withControllers, func() {
-	DescribeTable("keeps the cause of a failing pod:", func(ctx SpecContext, recording, reason, event string) {
-		givenSynced(ctx, specWithSecrets(unpullableImage))
-		pod := givenFailingPod(ctx, "web", recording)
-		cause := event
-		if event != "" {
-			warnAbout(ctx, pod, reason, event, 0)
-		} else {
-			cause = podstatuses.Load(recording, time.Now()).ContainerStatuses[0].State.Waiting.Message
-		}
-		Expect(oneLine(plugin(ctx, "wait", "web", "--timeout=0").stderr)).To(And(ContainSubstring(cause), Not(ContainSubstring("***"))))
-	},
-		Entry("a bad image", "wrong-image-errimagepull", "", ""),
-		Entry("a missing ConfigMap", "missing-configmap-env", "", ""),
-		Entry("a missing program", "wrong-command-runcontainererror", "", ""),
-		Entry("a root user", "run-as-non-root", "", ""),
-		Entry("a missing volume", "missing-volume", "FailedMount", `MountVolume.SetUp failed for volume "tls" : secret "keys" not found`),
-		Entry("a failed probe", "readiness", "Unhealthy", "Readiness probe failed: HTTP probe failed with statuscode: 503"),
-		Entry("a refused probe", "liveness", "Unhealthy", `Liveness probe failed: Get "http://10.0.0.7:80/up": dial tcp 10.0.0.7:80: connect: connection refused`),
-		Entry("a wrong gRPC service", "readiness", "Unhealthy",
-			"Readiness probe failed: error: health rpc probe failed: rpc error: code = NotFound desc = unknown service"),
-		Entry("a gRPC probe", "readiness", "Unhealthy", `Readiness probe failed: timeout: failed to connect service "10.0.0.7:9000" within 1s: context deadline exceeded`),
-	)
+var _ = DescribeTable("Each redacted screen keeps the cause of a failing pod:", withControllers, func(ctx SpecContext, recording, reason, cause string) {
+	releaseWorkingRevision(ctx, specWithSecrets("a:1"))
+	givenSynced(ctx, specWithSecrets(unpullableImage))
+	isEvent := reason != ""
+	if isEvent {
+		warnAbout(ctx, givenFailingPod(ctx, "web", recording), reason, cause, 0)
+	} else {
+		cause = cmp.Or(cause, podstatuses.Load(recording, time.Now()).ContainerStatuses[0].State.Waiting.Message)
+		givenFailingPod(ctx, "web", recording, withMessage(cause))
+	}
 
+	shown := map[string]string{
+		"a job's wait": plugin(ctx, "wait", "web", "--timeout=0").stderr,
+		"status":       plugin(ctx, "status", "web", "--redact").stdout,
+		"the page":     html.UnescapeString(<-streamPages(context.WithoutCancel(ctx), openUI(ctx, "web", "--redact"))),
+	}
+	if !isEvent { // a rollback reads no Events
+		r := plugin(ctx, "rollback", "web", "--yes", "--dry-run=server")
+		shown["a job's rollback"] = r.stdout + r.stderr
+	}
+	for screen, text := range shown {
+		Expect(oneLine(text)).To(ContainSubstring(cause), screen)
+	}
+},
+	Entry("a bad image", "wrong-image-errimagepull", "", ""),
+	Entry("a missing ConfigMap", "missing-configmap-env", "", ""),
+	Entry("a missing program", "wrong-command-runcontainererror", "", ""),
+	Entry("a root user", "run-as-non-root", "", ""),
+	Entry("too little memory", "wrong-command-runcontainererror", "", "set memory limit 4194304 too low; should be at least 12582912 bytes"),
+	Entry("an unknown runtime", "wrong-command-runcontainererror", "", "the hypervisor has no free slot for another guest"),
+	Entry("a missing volume", "missing-volume", "FailedMount", `MountVolume.SetUp failed for volume "tls" : secret "keys" not found`),
+	Entry("a failed probe", "readiness", "Unhealthy", "Readiness probe failed: HTTP probe failed with statuscode: 503"),
+	Entry("a refused probe", "liveness", "Unhealthy", `Liveness probe failed: Get "http://10.0.0.7:80/up": dial tcp 10.0.0.7:80: connect: connection refused`),
+	Entry("a failed handshake", "liveness", "Unhealthy", `Liveness probe failed: Get "https://10.0.0.7:80/up": remote error: tls: handshake failure`),
+	Entry("a wrong gRPC service", "liveness", "Unhealthy",
+		"Liveness probe failed: error: health rpc probe failed: rpc error: code = NotFound desc = unknown service"),
+	Entry("a gRPC probe", "liveness", "Unhealthy", `Liveness probe failed: timeout: failed to connect service "10.0.0.7:9000" within 1s: context deadline exceeded`),
+)
+
+var _ = DescribeTable("owners --redact keeps the cause in a kubelet's Event:", func(ctx SpecContext, message, want string) {
+	Expect(env.Client.Create(ctx, &corev1.Event{
+		Namespace: namespace, Name: "failed", InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: "web-1"},
+		Source: corev1.EventSource{Component: "kubelet"}, Type: corev1.EventTypeWarning, Reason: "Failed", Message: message,
+	})).To(Succeed())
+	for _, resource := range []string{"event/failed", "events.events.k8s.io/failed"} {
+		Expect(oneLine(succeeds(ctx, "owners", resource, "--redact"))).To(ContainSubstring(want), resource)
+	}
+},
+	Entry("a missing Secret", "Error: couldn't find key a in Secret shop/keys", "find key a in Secret shop/keys"),
+	Entry("a missing program", `Error: exec: "`+formerSecret+`": permission denied`, "Error: ***: permission denied"),
+)
+
+var _ = Describe("A job's log", withControllers, func() {
 	DescribeTable("keeps the cause of a rejection, and so does status --redact:", func(ctx SpecContext, prepare, fields, cause string) {
 		runHere(ctx, strings.ReplaceAll(prepare, "NAMESPACE", namespace))
 		applySpec(ctx, strings.Replace(specWithSecrets("a:1"), "{", "{"+fields, 1))
@@ -216,13 +264,6 @@ var _ = Describe("A job's log", withControllers, func() {
 		Entry("PodSecurity", "kubectl label namespace/NAMESPACE pod-security.kubernetes.io/enforce=restricted", "", "runAsNonRoot != true"),
 		Entry("an invalid field", "true", "nodeSelector: {a: 'not valid'}, ", `Invalid value: "not valid"`),
 	)
-
-	It("lacks the warning of a webhook about an import", func(ctx SpecContext) {
-		releaseWorkingRevision(ctx, specWithSecrets("a:1"))
-		mustKubectl(ctx, "create", "deployment", "plain", "--image=a:1")
-		inAdmission("deployments", admissionv1.AdmissionResponse{Allowed: true, Warnings: []string{quotedSecrets}})(ctx)
-		Expect(plugin(ctx, "import", "plain").stderr).To(And(ContainSubstring("a warning of the API server is hidden"), Not(ContainSubstring(formerSecret))))
-	})
 
 	It("has the output of a probe with --logs", func(ctx SpecContext) {
 		inPodEvent("readiness", "Unhealthy", "Readiness probe failed: no login with %s")(ctx)

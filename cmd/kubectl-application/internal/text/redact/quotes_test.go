@@ -1,0 +1,40 @@
+package redact_test
+
+import (
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
+)
+
+func TestOnlyTheProgramOfACommandStaysInAMessage(t *testing.T) {
+	for _, c := range []struct{ name, first, want string }{
+		{"a misspelt program", "/app/sreve", `exec: "/app/sreve" ***`},
+		{"a whole command line", "/app/serve --key=hunter2", `exec: "***" ***`},
+	} {
+		object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"command": []any{c.first, "--token=s3cr3t"}}}}
+		if got := redact.QuotesOf(object).Hide(`exec: "` + c.first + `" --token=s3cr3t`); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestADenialLosesOnlyTheValueThatItCuts(t *testing.T) {
+	const (
+		denied = `admission webhook "a" denied the request: `
+		image  = "registry.example.com/team/shop/api-worker:1.0"
+		key    = "-----BEGIN OPENSSH PRIVATE KEY-----\nb3BlbnNzaC1rZXktdjEAAAAA\nBG5vbmUAAAAEbm9uZQ"
+	)
+	object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"args": []any{image, key}}}}
+	for _, c := range []struct{ name, answer, want string }{
+		{"another text with the value's beginning", "registry.example.com/team/shop/api:1.2 is not from our registry", "*** is not from our registry"},
+		{"a cut value", "found " + image[:36] + "…", "found ***"},
+		{"a value whose lines are joined", "found " + strings.ReplaceAll(key, "\n", " ") + " in args", "found *** *** *** in args"},
+	} {
+		if got := redact.QuotesOf(object).Hide(denied + c.answer); got != denied+c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, denied+c.want)
+		}
+	}
+}
