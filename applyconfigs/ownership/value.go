@@ -8,7 +8,50 @@ import (
 )
 
 // ValueAt returns the value at a path in unstructured content, or nil. The value is not copied.
-func ValueAt(content any, path fieldpath.Path) any {
+func ValueAt(content any, path fieldpath.Path) any { return valueAt(content, path, IndexOf) }
+
+// ValuesIn returns [ValueAt] for many paths in content that does not change. It indexes each list by its key, so that reading
+// all variables of a container takes linear time.
+func ValuesIn(content any) func(fieldpath.Path) any {
+	type list struct {
+		first *any
+		key   string
+	}
+	indexes := map[list]map[string]int{}
+	indexOf := func(items []any, element fieldpath.PathElement) int {
+		if len(items) == 0 || element.Key == nil || len(*element.Key) != 1 {
+			return IndexOf(items, element)
+		}
+		key := (*element.Key)[0]
+		if !key.Value.IsString() || key.Value.AsString() == "" {
+			return IndexOf(items, element)
+		}
+
+		id := list{first: &items[0], key: key.Name}
+		if indexes[id] == nil {
+			indexes[id] = indexBy(items, key.Name)
+		}
+		if index, exists := indexes[id][key.Value.AsString()]; exists {
+			return index
+		}
+		return -1
+	}
+	return func(path fieldpath.Path) any { return valueAt(content, path, indexOf) }
+}
+
+// indexBy maps each text in a field to the first item that has it.
+func indexBy(items []any, field string) map[string]int {
+	index := map[string]int{}
+	for n, item := range slices.Backward(items) {
+		fields, _ := item.(map[string]any)
+		if text, isText := fields[field].(string); isText {
+			index[text] = n
+		}
+	}
+	return index
+}
+
+func valueAt(content any, path fieldpath.Path, indexOf func([]any, fieldpath.PathElement) int) any {
 	for _, element := range path {
 		switch in := content.(type) {
 		case map[string]any:
@@ -17,7 +60,7 @@ func ValueAt(content any, path fieldpath.Path) any {
 				content = in[*element.FieldName]
 			}
 		case []any:
-			index := IndexOf(in, element)
+			index := indexOf(in, element)
 			if index < 0 {
 				return nil
 			}

@@ -26,14 +26,15 @@ func BenchmarkImportOfLargeFiles(b *testing.B) {
 		size int
 		file func(size int) string
 	}{
-		{"variables", 4000, func(n int) string { return withContainer("web", variables(n, "")...) + "# one comment\n" }},
-		{"commented-variables", 4000, func(n int) string { return withContainer("web", variables(n, " # why")...) }},
+		{"variables", 500, func(n int) string { return withContainer("web", variables(n, "")...) + "# one comment\n" }},
+		{"commented-variables", 500, func(n int) string { return withContainer("web", variables(n, " # why")...) }},
+		{"too-many-variables", 6000, func(n int) string { return withContainer("web", variables(n, "")...) + "# one comment\n" }},
 		{"comment-beside-bytes", 100_000, func(n int) string { return withContainer("web", "  env:", "  - name: A", longValue(n)+" # why") }},
 		{"comment-above-bytes", 100_000, func(n int) string { return withContainer("web", "  env:", "  - name: A", "    # why", longValue(n)) }},
 		{"comment-lines", 2000, func(n int) string {
 			return withContainer("web", strings.Repeat("  # one of many lines\n      ", n)+"  workingDir: /srv")
 		}},
-		{"variables-on-one-line", 4000, func(n int) string {
+		{"variables-on-one-line", 500, func(n int) string {
 			encoded, err := yaml.YAMLToJSON([]byte(withContainer("web", append(variables(n, ""), "  workingDir: '/#'")...)))
 			if err != nil {
 				b.Fatal(err)
@@ -49,7 +50,9 @@ func BenchmarkImportOfLargeFiles(b *testing.B) {
 			b.Run(fmt.Sprint(shape.name, "=", size), func(b *testing.B) {
 				file := shape.file(size)
 				for b.Loop() {
-					mustRun(b, file, "-f-")
+					if _, _, err := run(b, file, "-f-"); (err != nil) != strings.HasPrefix(shape.name, "too-many") {
+						b.Fatalf("got the error %v", err)
+					}
 				}
 			})
 		}

@@ -40,11 +40,12 @@ func (c *converter) remainder(target *unstructured.Unstructured, generated any, 
 	if err != nil {
 		return nil, err
 	}
+	inTarget, inBuilt := ownership.ValuesIn(target.Object), ownership.ValuesIn(built.Object)
 	missing := managedfields.Select(fields.Leaves(), func(path fieldpath.Path) bool {
 		if isIdentity(path) {
 			return false
 		}
-		if !reflect.DeepEqual(ownership.ValueAt(target.Object, path), ownership.ValueAt(built.Object, path)) {
+		if !reflect.DeepEqual(inTarget(path), inBuilt(path)) {
 			return true
 		}
 		return ordered && ownership.IsKey(path) && mayBeReordered(target, built, path[:len(path)-2])
