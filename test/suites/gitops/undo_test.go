@@ -46,6 +46,7 @@ func refuseRollbackAfterUndo(j *journey, by tool, bad, reason string) {
 		output, _, _ := j.try(screen, "web")
 		j.Expect(output).NotTo(ContainSubstring("application rollback"), screen)
 	}
+	j.Expect(j.kubectl("get", "appl/web", "--output=jsonpath={.status.message}")).To(MatchRegexp(`^The last release is undone.*revert all .* in Git`))
 	j.revertAndRelease(by, good, pods)
 }
 

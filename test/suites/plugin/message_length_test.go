@@ -51,7 +51,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 		absorb = "hotfixPolicy: Absorb"
 		share  = "hotfixPolicy: Share" // its messages are the longest
 	)
-	afterUndo := []string{"image, which is", "deploys env NEW_CHECKOUT", "on purpose", "release is bad", "Otherwise", absorb}
+	afterUndo := []string{"First revert", absorb, "release your fix", "release is good"}
 	hotfixes := []typicalHotfix{
 		{name: "a scale", command: "scale NAME --replicas=5", more: share, want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
 		{name: "a scale without a policy", command: "scale NAME --replicas=5", want: []string{"which is 5", remedy}},
@@ -60,8 +60,8 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", more: share, want: []string{"env LOG_LEVEL", "env SKIP_AUTH", remedy, absorb}},
 		{name: "a failing image", command: "set image NAME app=" + unpullableImage, more: share, want: []string{"which is", "cannot pull", remedy, absorb}},
 		{name: "an undo", command: undo, more: share, want: afterUndo},
-		{name: "an undo of three fields", command: undo, changesMore: true, more: share, want: slices.Concat([]string{"env LOG_LEVEL", "limits.memory"}, afterUndo)},
-		{name: "an undo under Argo CD", command: undo, manager: "argocd-controller", more: share, want: []string{"only in Git", "NEW_CHECKOUT", "revert all of it", absorb}},
+		{name: "an undo of three fields", command: undo, changesMore: true, more: share, want: slices.Concat([]string{"image and 2 more"}, afterUndo)},
+		{name: "an undo under Argo CD", command: undo, manager: "argocd-controller", more: share, want: []string{"First revert", "in Git", absorb}},
 	}
 	appOf := func(n int) string { return fmt.Sprint("web", n) }
 	for _, isSecond := range []bool{false, true} {
@@ -77,7 +77,10 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 	var lengths []int
 	for n, h := range hotfixes {
 		command := "kubectl application resolve " + appOf(n) + " --namespace=" + namespace
-		inOrder := MatchRegexp(`^(Releases are blocked|No pod starts).*\Q%s\E.* \Q%s\E$`, strings.Join(h.want, `\E.*\Q`), command)
+		if h.command == undo {
+			command = "kubectl application take " + appOf(n) + " --all --namespace=" + namespace
+		}
+		inOrder := MatchRegexp(`^(Releases are blocked|No pod starts|The last release is undone).*\Q%s\E.* \Q%s\E$`, strings.Join(h.want, `\E.*\Q`), command)
 		var message string
 		Eventually(ctx, func() string {
 			message = namedApp(appOf(n)).read(ctx).Status.Message

@@ -37,8 +37,8 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		changeAndAwaitConflicts(ctx, "checkout", 2, "patch", "--patch=spec: {template: {spec: {containers: [{name: app, image: '"+longRepository+
 			":2.14.1', env: [{name: DATABASE_URL, value: 'postgres://standby.orders-db.example:5432/checkout'}]}]}}}")
 		Eventually(ctx, namedApp("search").read).Should(HaveField("Status.Message", ContainSubstring("ImagePullBackOff")))
-		Expect(namedApp("orders").read(ctx).Status.Message).To(ContainSubstring("Ending the conflict also deploys"), "the operator should warn too")
-		Expect(namedApp("checkout").read(ctx).Status.Message).NotTo(ContainSubstring("Ending the conflict also deploys"), "the operator should not warn either")
+		Expect(namedApp("orders").read(ctx).Status.Message).To(HavePrefix("The last release is undone"), "the operator should name the undo too")
+		Expect(namedApp("checkout").read(ctx).Status.Message).NotTo(ContainSubstring("Ending the conflict also deploys"), "the operator should not warn of a plain hotfix")
 
 		By("looking at them")
 		expectScreen(ctx, "status-list", "status")

@@ -18,17 +18,23 @@ func TestEachPromiseNoticesItsFault(t *testing.T) {
 	first, added, fixed, stopped := state("web:0", 2), state("web:0+R1", 2), state("web:fix1", 2), state("web:0", 0)
 	public := fixed
 	public.Service = corev1.ServiceTypeLoadBalancer
+	calledUndo := func(s State) State {
+		s.Message = "The last release is undone"
+		return s
+	}
 	type step struct {
 		command      Command
 		sent, result State
 	}
 
 	for want, steps := range map[string][]step{
-		"no value of a hotfix is lost":        {{SetImage, fixed, first}},
-		"a scale stays":                       {{Scale0, stopped, first}},
-		"an undo stays":                       {{ReleaseEnv, first, added}, {Undo, first, added}},
-		"no old pod starts after a stop":      {{Scale0, stopped, stopped}, {ReleaseImage, stopped, stopped}, {Scale2, first, state("web:2", 2)}},
-		"a waiting release publishes nothing": {{SetImage, fixed, fixed}, {ReleaseEnv, fixed, fixed}, {Publish, fixed, public}},
+		"no value of a hotfix is lost":            {{SetImage, fixed, first}},
+		"a scale stays":                           {{Scale0, stopped, first}},
+		"an undo stays":                           {{ReleaseEnv, first, added}, {Undo, first, calledUndo(added)}},
+		"no hotfix is called an undo":             {{SetImage, fixed, calledUndo(fixed)}},
+		"the undo of a release is called an undo": {{ReleaseEnv, first, added}, {Undo, first, first}},
+		"no old pod starts after a stop":          {{Scale0, stopped, stopped}, {ReleaseImage, stopped, stopped}, {Scale2, first, state("web:2", 2)}},
+		"a waiting release publishes nothing":     {{SetImage, fixed, fixed}, {ReleaseEnv, fixed, fixed}, {Publish, fixed, public}},
 	} {
 		incident := Start(v1alpha1.ConflictAbort)
 		incident.Last().Sent, incident.Last().Result = first, first

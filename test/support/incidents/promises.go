@@ -2,6 +2,7 @@ package incidents
 
 import (
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -35,6 +36,11 @@ var Promises = []Promise{
 	{Name: "a waiting release publishes nothing", IsBroken: Incident.publishesOldPods, Exceptions: []Exception{
 		{"under Yield, a conflict holds back no release", Incident.yields},
 		{"after the undo of an image, another hotfix ends the wait", Incident.hasHotfixAfterUndo},
+	}},
+	{Name: "no hotfix is called an undo", IsBroken: Incident.callsHotfixAnUndo},
+	{Name: "the undo of a release is called an undo", IsBroken: Incident.hidesUndo, Exceptions: []Exception{
+		{"under Yield, the rest of the release is applied again", Incident.yields},
+		{"a stopped release has its own remedy", Incident.isStopped},
 	}},
 }
 
@@ -129,6 +135,36 @@ func (i Incident) hasHadFileSinceUndo(step int) bool {
 	}
 	return false
 }
+
+// callsHotfixAnUndo reports whether the message names an undo, although there was none, or a new image has followed it.
+func (i Incident) callsHotfixAnUndo() bool {
+	if !i.Last().Result.namesUndo() {
+		return false
+	}
+	for _, step := range slices.Backward(i.Steps) {
+		if step.Command == Undo || step.Command == SetImage {
+			return step.Command == SetImage
+		}
+	}
+	return true
+}
+
+// hidesUndo reports whether the last step has undone the pods that the step before it has released, and the message does not say so.
+func (i Incident) hidesUndo() bool {
+	last := len(i.Steps) - 1
+	if i.Last().Command != Undo {
+		return false
+	}
+	release := i.Steps[last-1]
+	hasReleasedPods := release.Request.File != nil && !release.Sent.Pods.Equal(release.Result.Pods)
+	return hasReleasedPods && !i.Last().Sent.Pods.has(release.File) && !i.Last().Result.namesUndo()
+}
+
+func (s State) namesUndo() bool {
+	return strings.Contains(s.Message, "is undone") || strings.Contains(s.Message, "behind an undo")
+}
+
+func (i Incident) isStopped() bool { return i.Last().Result.Count == 0 }
 
 func (s Step) changesPodsWithKubectl() bool {
 	return s.Command == SetEnv || s.Command == SetImage || s.Command == Undo

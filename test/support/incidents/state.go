@@ -17,8 +17,8 @@ type State struct {
 	Pods    Pods
 	Count   int32
 	Service corev1.ServiceType
-	// Reason is that of the condition Synced.
-	Reason string
+	// Reason and Message are those of the condition Synced.
+	Reason, Message string
 }
 
 // StateOf returns the state of an Application and its children.
@@ -29,7 +29,7 @@ func StateOf(app *v1alpha1.Application, deployment *appsv1.Deployment, service *
 		state.Pods.Variables = append(state.Pods.Variables, variable.Name)
 	}
 	if synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced); synced != nil {
-		state.Reason = synced.Reason
+		state.Reason, state.Message = synced.Reason, synced.Message
 	}
 	return state
 }

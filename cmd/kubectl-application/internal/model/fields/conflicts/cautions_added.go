@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/controllers/childplan"
 	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
@@ -22,11 +23,15 @@ func Additions(target shell.Target, s *snapshot.State, found []Conflict, shown .
 		return nil
 	}
 	wanted := wantedChildren(s, found)
+	author := "A hotfix or an earlier edit"
+	if s.UndoConflict() != childplan.NoUndo {
+		author = "The undo or an earlier edit"
+	}
 	isShown := func(part fieldpath.Path) bool { return slices.ContainsFunc(shown, part.Equals) }
 	for _, child := range InRemovalOrder(s.Children) {
 		added := split(hotfix.Added(s.App, child.Object.Row().ID, wanted))
 		added.Removable = slices.DeleteFunc(added.Removable, isShown)
-		cautions = append(cautions, added.cautions(target, child)...)
+		cautions = append(cautions, added.cautions(target, child, author)...)
 	}
 	return cautions
 }
@@ -53,9 +58,9 @@ type Parts struct {
 // RemoveUsedVariables introduces the command that removes Parts.UsedVariables.
 const RemoveUsedVariables = "Remove the used variables only if envFrom or the image sets them, or if they are optional"
 
-func (p Parts) cautions(target shell.Target, child *children.Child) (cautions []Caution) {
+func (p Parts) cautions(target shell.Target, child *children.Child, author string) (cautions []Caution) {
 	describe := func(noun, clause string, parts []fieldpath.Path) string {
-		return fmt.Sprintf("A hotfix or an earlier edit has added %s to %s %s: %s. ", noun, child.Reference(), clause, words.Paths(parts, len(parts)))
+		return fmt.Sprintf("%s has added %s to %s %s: %s. ", author, noun, child.Reference(), clause, words.Paths(parts, len(parts)))
 	}
 	if len(p.Needed) > 0 {
 		cautions = append(cautions, Caution{

@@ -1,0 +1,48 @@
+package childplan
+
+import (
+	"strings"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
+	"mycompany.io/application-operator/controllers/childplan/hotfix"
+)
+
+// This file has the sentences on an [UndoConflict] that both the operator and the plugin print.
+
+// Fact is the first sentence on the undo.
+func (u UndoConflict) Fact(app *v1alpha1.Application) string {
+	fact := "The last release is undone"
+	if u == UndoBeforeRelease {
+		fact = "A release waits behind an undo"
+	}
+	return fact + ": Deployment " + app.Name + " has gone back to earlier pods"
+}
+
+// RemedyOfUndo has the sentences that follow [UndoConflict.Fact]. The operator must see the revert before the fix, or the conflict
+// stays. takeShared is the plugin's command take --shared.
+func RemedyOfUndo(app *v1alpha1.Application, takeShared string) string {
+	isInHelmRelease := fieldmanager.IsInHelmRelease(app)
+	isShared := hotfix.PolicyOf(app) == v1alpha1.HotfixShare
+
+	// An earlier manifest or Helm revision would also take back later changes, such as a count, a stop, or another service's release.
+	revert := "First revert all changes of the undone release in the manifest or Helm values, and deploy only that"
+	if fieldmanager.OfGitOpsTool(app) != "" {
+		revert = "First revert all changes of the undone release in Git, and commit only that"
+	}
+	var settings []string
+	if isShared && !isInHelmRelease {
+		settings = append(settings, "hotfixPolicy: Absorb")
+	}
+	if app.Spec.Paused { // a pause keeps each claim
+		settings = append(settings, "paused: false")
+	}
+	if len(settings) > 0 {
+		revert += ", with " + strings.Join(settings, " and ")
+	}
+
+	if isShared && isInHelmRelease {
+		return revert + ". Wait for Synced, run " + takeShared + " once, and then release your fix"
+	}
+	return revert + ". Wait for Synced, and then release your fix"
+}

@@ -1,0 +1,192 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"html"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// In these specs, the bad release has a new image and an argument, and the fix has only a new image.
+const (
+	goodImage = "image: 'a:1'"
+	badImage  = "image: 'a:2', " + badArguments
+	fixImage  = "image: 'a:3'"
+)
+
+func specOf(fields ...string) string { return "{" + strings.Join(fields, ", ") + "}" }
+
+// givenUndoneImage releases the good image and the bad one, each with the common fields, and undoes the bad one.
+func givenUndoneImage(ctx context.Context, common ...string) {
+	GinkgoHelper()
+	releaseWorkingRevision(ctx, specOf(append(common, goodImage)...))
+	releaseWorkingRevision(ctx, specOf(append(common, badImage)...))
+	undoRollout(ctx)
+	expectPods(ctx, v1alpha1.ReasonFieldConflict, "a:1")
+}
+
+// screensOnConflict returns the text of each screen, by its name. The gate gets a file with the given spec.
+func screensOnConflict(ctx context.Context, spec string) map[string]string {
+	screens := map[string]string{
+		"the message": theApplication(ctx).Status.Message,
+		"the page":    html.UnescapeString(<-streamPages(context.WithoutCancel(ctx), openUI(ctx, "web"))),
+	}
+	for _, command := range []string{"status web", "status --output=wide", "conflicts web", "wait web --timeout=0", "diff --filename=" + writeFile(manifest(spec))} {
+		r := plugin(ctx, strings.Fields(command)...)
+		name, _, _ := strings.Cut(command, " --")
+		screens[name] = oneLine(r.stdout + r.stderr)
+	}
+	return screens
+}
+
+var namesUndo = MatchRegexp(`release (is )?undone|(behind|after) an undo`)
+
+var _ = Describe("After the undo of an image,", withControllers, func() {
+	// revertAndFix follows the remedy. The revert must replace no pod.
+	revertAndFix := func(ctx context.Context, settings ...string) {
+		GinkgoHelper()
+		revisions := replicaSets(ctx)
+		givenSynced(ctx, specOf(append(settings, goodImage)...))
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:1")
+		Expect(replicaSets(ctx)).To(ConsistOf(revisions))
+		givenSynced(ctx, specOf(append(settings, fixImage)...))
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:3")
+	}
+
+	It("each screen names the undo and then the revert, after which the fix goes out", func(ctx SpecContext) {
+		givenUndoneImage(ctx)
+		for name, text := range screensOnConflict(ctx, specOf(fixImage)) {
+			Expect(text).To(And(namesUndo, ContainSubstring("First revert")), name)
+			Expect(text).NotTo(MatchRegexp(`application resolve|(?i)(a|the) hotfix`), name)
+		}
+		for _, command := range []string{"resolve web", "keep web --all --dry-run=client", "take web --all --dry-run=client"} {
+			r := pluginWithInput(ctx, "s\n", strings.Fields(command)...)
+			Expect(r.stdout+r.stderr).NotTo(ContainSubstring("hotfix"), command)
+		}
+		revertAndFix(ctx)
+	})
+
+	It("the plugin's next command keeps the pods, and leaves no field of the bad release", func(ctx SpecContext) {
+		givenUndoneImage(ctx)
+		pods := podUIDs(ctx)
+		Expect(paste(ctx, nextCommand(ctx)).code).To(BeZero())
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:1")
+		Expect(podUIDs(ctx)).To(Equal(pods))
+		Expect(theApplication(ctx).Spec.Args).To(BeEmpty())
+		givenSynced(ctx, specOf(fixImage))
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:3")
+	})
+
+	It("the command at the end of the message deploys a fix that already waits", func(ctx SpecContext) {
+		givenUndoneImage(ctx)
+		givenHandled(ctx, specOf(fixImage))
+		message := theApplication(ctx).Status.Message
+		Expect(message).To(HavePrefix("A release waits behind an undo"))
+		Expect(paste(ctx, message[strings.LastIndex(message, "kubectl application"):]).code).To(BeZero())
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:3")
+	})
+
+	It("and a scale, the message names both, and the count survives the remedy", func(ctx SpecContext) {
+		givenUndoneImage(ctx, "replicas: 1")
+		scale(ctx, "kubectl", 2)
+		Eventually(ctx, syncedMessage).Should(And(namesUndo, ContainSubstring("owns replicas, which is 2"), Not(ContainSubstring("take web --all"))))
+		revertAndFix(ctx, "replicas: 2")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+	})
+
+	DescribeTable("the remedy has the setting that the revert needs", func(ctx SpecContext, before, inRevert string) {
+		givenUndoneImage(ctx)
+		givenHandled(ctx, specOf(badImage, before))
+		Expect(syncedMessage(ctx)).To(And(namesUndo, ContainSubstring("with "+inRevert)))
+		Expect(oneLine(statusText(ctx))).To(ContainSubstring("with " + inRevert))
+		revertAndFix(ctx, inRevert)
+	},
+		Entry("under Share", "hotfixPolicy: Share", "hotfixPolicy: Absorb"),
+		Entry("during a pause", "paused: true", "paused: false"),
+	)
+
+	It("in a Helm release, the remedy keeps a later change of the values", func(ctx SpecContext) {
+		h := copyChart(ctx, sampleChart)
+		upgrade := func(fields ...string) result {
+			return h.try(ctx, "applicationName: web, application: "+specOf(fields...), "helm upgrade --install"+helmArguments+" --wait --timeout=1m")
+		}
+		Expect(upgrade(goodImage).code).To(BeZero())
+		Expect(upgrade(badImage).code).To(BeZero())
+		Expect(upgrade(badImage, "replicas: 2").code).To(BeZero())
+		undoRollout(ctx)
+		expectPods(ctx, v1alpha1.ReasonFieldConflict, "a:1")
+		takeShared := "kubectl application take web --shared --namespace=" + namespace
+		for name, text := range screensOnConflict(ctx, specOf(fixImage, "replicas: 2")) {
+			Expect(text).NotTo(MatchRegexp(`helm rollback|application rollback`), name)
+		}
+		Expect(syncedMessage(ctx)).To(And(namesUndo, ContainSubstring(takeShared)))
+
+		Expect(upgrade(goodImage, "replicas: 2").code).To(BeZero())
+		Expect(paste(ctx, takeShared).code).To(BeZero())
+		Expect(upgrade(fixImage, "replicas: 2").code).To(BeZero())
+		expectPods(ctx, v1alpha1.ReasonSynced, "a:3")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+	})
+
+	It("while no operator runs, no screen offers a rollback, which would change nothing", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, specOf(goodImage))
+		releaseWorkingRevision(ctx, specOf(badImage))
+		whileOperatorIsStopped(ctx, func() {
+			undoRollout(ctx)
+			awaitServing(ctx, "a:1")
+			screens := screensOnConflict(ctx, specOf(fixImage))
+			screens["keep"] = plugin(ctx, "keep", "web", "--all", "--yes").stderr
+			for name, text := range screens {
+				Expect(text).NotTo(ContainSubstring("application rollback"), name)
+			}
+			Expect(screens["status web"]).To(namesUndo)
+		})
+		revertAndFix(ctx)
+	})
+
+	It("that has failed, the pods of that release do not hide the undo", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, specOf(goodImage))
+		releaseRevision(ctx, specOf("image: "+unpullableImage, "progressDeadlineSeconds: 1"))
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring("cannot pull")))
+		undoRollout(ctx)
+		Eventually(ctx, syncedMessage).Should(namesUndo)
+		Expect(statusText(ctx)).To(namesUndo)
+	})
+
+	It("no screen advises a revert if the undo has brought failing pods back", func(ctx SpecContext) {
+		const deadline = "progressDeadlineSeconds: 1"
+		releaseWorkingRevision(ctx, specOf(goodImage, deadline))
+		releaseRevision(ctx, specOf("image: "+unpullableImage, deadline))
+		releaseRevision(ctx, specOf(goodImage, deadline))
+		undoRollout(ctx)
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", And(ContainSubstring("Releases are blocked"), ContainSubstring("cannot pull"))))
+		for name, text := range screensOnConflict(ctx, specOf(fixImage, deadline)) {
+			Expect(text).NotTo(ContainSubstring("First revert"), name)
+		}
+	})
+})
+
+var _ = DescribeTable("No screen calls a hotfix an undo:", withControllers, func(ctx SpecContext, script string) {
+	releaseWorkingRevision(ctx, specOf(goodImage, "env: [{name: A, value: a}]"))
+	releaseWorkingRevision(ctx, specOf(badImage, "env: [{name: A, value: b}]"))
+	for command := range strings.SplitSeq(script, "; ") {
+		runHere(ctx, fmt.Sprintf("kubectl %s && kubectl rollout status deployment/web", command))
+	}
+	newBarrier(ctx)(ctx)
+	awaitConflicts(ctx)
+	for name, text := range screensOnConflict(ctx, specOf(fixImage, "env: [{name: A, value: b}]")) {
+		Expect(text).NotTo(ContainSubstring("First revert"), name)
+		if name != "the page" { // its Events have the earlier states
+			Expect(text).NotTo(namesUndo, name)
+		}
+	}
+},
+	Entry("the previous image beside the release's other fields", "set image deployment/web app=a:1"),
+	Entry("the previous value of a variable", "set env deployment/web A=a"),
+	Entry("a new image after an undo", "rollout undo deployment/web; set image deployment/web app=a:4"),
+)
