@@ -291,13 +291,14 @@ var _ = Describe("The diff command", suite.Core, func() {
 		}
 	})
 
-	It("names the missing patch permission that its dry run needs", func(ctx SpecContext) {
+	It("shows a change without the permission for its dry run, and says so", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		applySpec(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
 		grant(ctx, "reader", "get")
 		r := plugin(ctx, "diff", "web", "--as=reader")
-		Expect(r.code).To(Equal(2))
-		Expect(r.stderr).To(ContainSubstring(`you may not patch deployments.apps in namespace "` + namespace + `"`))
+		Expect(r.code).To(Equal(1))
+		Expect(r.stdout).To(ContainSubstring("replicas: 3"))
+		Expect(r.stderr).To(ContainSubstring(uncheckedWarning))
 	})
 })
 

@@ -107,7 +107,7 @@ var _ = Describe("With the shipped roles, on an Application that has all five ch
 		Entry(nil, roleCommand{role: "edit", arguments: "import plain --adopt --yes"}),
 		Entry(nil, roleCommand{role: "edit", arguments: "diff --filename=image.yaml", exit: 1}),
 		Entry(nil, roleCommand{role: "edit", arguments: "conflicts --filename=image.yaml --field-manager=kubectl"}),
-		Entry(nil, roleCommand{role: "edit", arguments: "diff --filename=route.yaml", exit: 2, lacks: "you may not patch httproutes"}),
+		Entry(nil, roleCommand{role: "edit", arguments: "diff --filename=route.yaml", exit: 1, lacks: "you lack the permission for a dry run"}),
 		Entry(nil, roleCommand{role: "edit", arguments: "take web --all --yes", before: `patch service/web --patch={"spec":{"type":"NodePort"}}`}),
 		Entry(nil, roleCommand{role: "edit", arguments: "keep web --all --yes", before: "set image deployment/web app=a:fix"}),
 		Entry(nil, roleCommand{role: "edit", arguments: "wait web --allow-unreachable --rollback-on-failure --stable-for=0"}),

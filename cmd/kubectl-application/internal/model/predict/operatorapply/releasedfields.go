@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/fieldmanager"
@@ -18,6 +19,11 @@ import (
 var allocatedFields = []string{"nodePort", "healthCheckNodePort", "clusterIP", "clusterIPs"}
 
 const isAllocated = "is allocated by the API server"
+
+func isAllocatedField(object *unstructured.Unstructured, path fieldpath.Path) bool {
+	name := path[len(path)-1].FieldName
+	return object.GetKind() == "Service" && name != nil && slices.Contains(allocatedFields, *name)
+}
 
 // releasedFields returns the fields that the operator would stop applying, each with the effect on its value.
 func releasedFields(outcome *Outcome, plan *ssa.Plan) ([]ReleasedField, error) {
@@ -69,6 +75,9 @@ func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfield
 		}
 		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", fieldmanager.Handover.Name), nil
 	}
+	if !exists && outcome.IsUnchecked {
+		return "is removed, unless the API server fills it in", nil
+	}
 	if !exists {
 		return "is removed", nil
 	}
@@ -77,7 +86,7 @@ func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfield
 			return fmt.Sprintf("keeps its value, which %q owns too", owner.Name), nil
 		}
 	}
-	if name := path[len(path)-1].FieldName; outcome.After.GetKind() == "Service" && name != nil && slices.Contains(allocatedFields, *name) {
+	if isAllocatedField(outcome.After, path) {
 		if reflect.DeepEqual(after, outcome.Child.LiveAt(path)) {
 			return "keeps its value, which is allocated", nil
 		}
