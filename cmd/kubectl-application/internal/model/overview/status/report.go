@@ -96,6 +96,9 @@ func (d *diagnosis) report(target shell.Target, s *snapshot.State) *Report {
 	if s.Deployment == nil {
 		return r
 	}
+	if r.Stop != "" && r.RolloutSeverity == health.Healthy { // a Deployment without pods counts as available
+		r.RolloutSeverity = 0
+	}
 	r.Ready = fmt.Sprintf("%d/%d", s.Deployment.Status.ReadyReplicas, ptr.Deref(s.Deployment.Spec.Replicas, 1))
 	for _, container := range s.Deployment.Spec.Template.Spec.Containers {
 		if container.Name == s.App.ContainerName() && container.Image != s.App.Spec.Image {
@@ -103,6 +106,14 @@ func (d *diagnosis) report(target shell.Target, s *snapshot.State) *Report {
 		}
 	}
 	return r
+}
+
+// Rating is the Severity that chooses a colour. A stopped Application without a problem has none.
+func (r *Report) Rating() health.Severity {
+	if r.Stop != "" && r.Severity == health.Healthy {
+		return 0
+	}
+	return r.Severity
 }
 
 // rateService rates the summary that Service returns. A Service without a ready endpoint is never healthy.
