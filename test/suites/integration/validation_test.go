@@ -97,7 +97,8 @@ var invalidSpecs = []invalidSpec{
 	{"the eviction policy is unknown", "disruptionBudget: {unhealthyPodEvictionPolicy: Never}",
 		`spec.disruptionBudget.unhealthyPodEvictionPolicy must be one of "AlwaysAllow", "IfHealthyBudget", ""`},
 	{"route is set without expose", "route: {parentRefs: [{name: a}]}",
-		"spec.route needs spec.expose and spec.port: the route sends requests to that port of the Service; set both, or remove spec.route"},
+		"spec.route needs spec.expose and spec.port: the route sends requests to that port of the Service; set both, " +
+			"and spec.servicePort if the Service must expose another number than spec.port, or remove spec.route"},
 	{"the route's path prefix is relative", "port: 80, expose: ClusterIP, route: {parentRefs: [{name: a}], pathPrefix: a}", "spec.route.pathPrefix must begin with /"},
 	{"serviceName is invalid", "port: 80, expose: ClusterIP, serviceName: Front",
 		"spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"},
