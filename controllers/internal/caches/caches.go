@@ -42,12 +42,13 @@ func New(mgr ctrl.Manager, namespaces []string) (*Set, error) {
 	if err != nil {
 		return nil, err
 	}
+	filler := &cacheFiller{own: mgr.GetCache(), foreign: foreign, application: applications.Object()}
 	for name, filled := range map[string]cache.Cache{"caches": mgr.GetCache(), "foreign-caches": foreign} {
-		if err := mgr.AddReadyzCheck(name, cachesSynced(filled)); err != nil {
+		if err := mgr.AddReadyzCheck(name, cachesSynced(filled, filler)); err != nil {
 			return nil, fmt.Errorf("adding the readiness check: %w", err)
 		}
 	}
-	if err := mgr.Add(&cacheFiller{own: mgr.GetCache(), foreign: foreign, application: applications.Object()}); err != nil {
+	if err := mgr.Add(filler); err != nil {
 		return nil, fmt.Errorf("setting up the caches: %w", err)
 	}
 	children := &owners{own: mgr.GetCache(), foreign: foreign, applications: applications, scheme: mgr.GetScheme()}

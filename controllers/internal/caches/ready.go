@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -17,12 +18,13 @@ import (
 // readyTimeout bounds a readiness check. A cache that has synced responds at once.
 const readyTimeout = 500 * time.Millisecond
 
-// cachesSynced returns a readiness check that passes once the cache has synced.
-func cachesSynced(c cache.Cache) healthz.Checker {
+// cachesSynced returns a readiness check that passes once the cache has synced. A cache only waits for the informers
+// that it has, so the check first waits for the filler.
+func cachesSynced(c cache.Cache, filler *cacheFiller) healthz.Checker {
 	return func(req *http.Request) error {
 		ctx, cancel := context.WithTimeout(req.Context(), readyTimeout)
 		defer cancel()
-		if !c.WaitForCacheSync(ctx) {
+		if !filler.hasStarted.Load() || !c.WaitForCacheSync(ctx) {
 			return errors.New("the caches have not synced yet")
 		}
 		return nil
@@ -36,6 +38,7 @@ type cacheFiller struct {
 	own, foreign cache.Cache
 	// application is an empty Application in the form of the cache.
 	application client.Object
+	hasStarted  atomic.Bool
 }
 
 // NeedLeaderElection returns false, so that every replica fills its caches.
@@ -54,5 +57,6 @@ func (f *cacheFiller) Start(ctx context.Context) error {
 		fill(f.own, child.New())
 		fill(f.foreign, child.Metadata())
 	}
+	f.hasStarted.Store(true)
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -13,6 +14,7 @@ import (
 
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/faultproxy"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 var _ = It("A watched namespace that loses or lacks permissions affects no other, after a renewed watch and a change of leader", func(ctx SpecContext) {
@@ -68,4 +70,45 @@ var _ = It("A watched namespace that loses or lacks permissions affects no other
 	Expect(leader.Stop()).To(Succeed())
 	expectRelease("web", 4)
 	expectRelease("newer", 4)
+})
+
+var _ = It("A permission that is lost between the operator's checks and its first lists does not hang the other namespaces", func(ctx SpecContext) {
+	const user = "starting-operator"
+	shop, lost := newNamespace(ctx), newNamespace(ctx)
+	for _, namespace := range []string{shop, lost} {
+		kubectl(ctx, "create", "rolebinding", "operator", "--clusterrole=application-operator", "--user="+user, "--namespace="+namespace)
+	}
+	network, err := faultproxy.Start(env.ConfigFor(user))
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(network.Close)
+	start := func(ctx context.Context, name string) (*cluster.Process, error) {
+		return env.StartReplicaThrough(ctx, name, network.URL(), "--leader-elect=false", "--watch-namespaces="+shop+","+lost)
+	}
+
+	By("holding back the requests that follow the checks of Services, which are one list and one watch")
+	const checks = 2
+	var passed atomic.Int32
+	held := network.Add(faultproxy.Match{Resource: "services", Namespace: lost, Name: func(string) bool { return passed.Add(1) > checks }}, faultproxy.Hang(harness.Timeout))
+	exited := make(chan error, 1)
+	go func() {
+		_, err := start(ctx, "interrupted")
+		exited <- err
+	}()
+	Eventually(ctx, held.Hits).ShouldNot(BeZero())
+
+	By("deleting the binding")
+	kubectl(ctx, "delete", "rolebinding/operator", "--namespace="+lost)
+	Eventually(ctx, func() error {
+		_, err := env.Kubectl(ctx, "auth", "can-i", "list", "services", "--as="+user, "--namespace="+lost)
+		return err
+	}).Should(HaveOccurred())
+	network.Remove(held)
+	Eventually(ctx, exited).Should(Receive(MatchError(ContainSubstring("has lost its permissions in these namespaces during its start: " + lost))))
+
+	By("restarting, as the kubelet does")
+	restarted, err := start(ctx, "restarted")
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(restarted.Stop)
+	apply(ctx, shop, "web", "{image: registry.example/web:1}")
+	Eventually(ctx, synced(shop, "web")).Should(Equal("Synced"))
 })
