@@ -155,7 +155,7 @@ func holdLaterWave(j *journey) {
 	e.release(application)
 
 	j.t.Log("after that step")
-	e.setUpArgoCDAsIn(adoptPage, underATool)
+	e.setUpArgoCDAsIn(underAToolPage, "## Steps")
 	argo.expectFailedReleaseToHoldJob(j, application)
 	e.Expect(argo.sync(j, strings.Replace(application, "shop:1", "shop:2", 1)+laterJob)).To(Succeed())
 	e.Expect(e.deployment().Status).To(And(HaveField("UpdatedReplicas", BeEquivalentTo(2)), HaveField("Replicas", BeEquivalentTo(2))))
@@ -192,23 +192,23 @@ func keepShellVariable(j *journey, section string) {
 
 // moveWithVariables follows the section on Flux's variables.
 func moveWithVariables(j *journey) {
-	const section = "## Flux's variables"
+	const page, section = "deploy/docs/reference/adoption.md", "## Flux's variables"
 	variables := map[string]string{"TAG": "1", "N": "2", "PASSWORD": "hunter2"}
 	manifests := shopWith("", `env: [{name: PASSWORD, value: "${PASSWORD}"}, {name: LISTEN, value: "$${PORT}"}]`)
 	manifests = strings.NewReplacer("shop:1", "shop:${TAG}", "replicas: 2", "replicas: ${N}").Replace(manifests)
 	e := deployShop(j, withPostBuild(variables), manifests)
 	_, messages := e.journey.run("import", "web")
-	e.Expect(messages).To(And(ContainSubstring("postBuild"), ContainSubstring("adopt.md#fluxs-variables")))
+	e.Expect(messages).To(And(ContainSubstring("postBuild"), ContainSubstring("reference/adoption.md#fluxs-variables")))
 	e.Expect(messages).NotTo(ContainSubstring("health check"))
 
-	convert := e.block(adoptPage, section, "import -f")
+	convert := e.block(page, section, "import -f")
 	e.refuses(convert, "replicas")
 	e.replace("deployment.yaml", "${N}", "1")
 	e.Expect(e.run(convert)).NotTo(ContainSubstring("postBuild"))
 	e.replace("app.yaml", "replicas: 1", "replicas: ${N}")
 	e.Expect(e.read("app.yaml")).NotTo(ContainSubstring("hunter2"))
 
-	adopt := e.block(adoptPage, section, "--adopt")
+	adopt := e.block(page, section, "--adopt")
 	e.run(adopt)
 	e.release(e.read("app.yaml"))
 	e.run(adopt)

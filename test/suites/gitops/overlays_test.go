@@ -146,7 +146,7 @@ func (o *overlay) mergeOldFiles() {
 		o.tool.deployWithoutPruning(o.journey, o.build())
 		o.refusesForNow(removeMarks)
 		forOverlay := strings.NewReplacer("appl/web", "appl/web-prod", "--namespace shop", "--namespace shop-prod")
-		o.run(forOverlay.Replace(o.block(adoptPage, goingBack, "kubectl delete")))
+		o.run(forOverlay.Replace(o.block(underAToolPage, goingBack, "kubectl delete")))
 	} else {
 		o.deploy(o.build())
 	}

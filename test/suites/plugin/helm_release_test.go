@@ -11,15 +11,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
+// manualUpgrade returns the manual's command for a release with Helm.
+func manualUpgrade() string {
+	GinkgoHelper()
+	return strings.TrimSpace(blocksOf(helmPage, "## Release")[0].Commands[0].Script) + " -n shop"
+}
+
 var _ = Describe("The manual's release with Helm", withControllers, func() {
 	It("passes a good release, fails a bad and a blocked one, and keeps a hotfix up to the next release", func(ctx SpecContext) {
-		blocks := blocksOf("deploy/docs/release.md", "## With Helm")
-		upgrade := strings.TrimSpace(blocks[0].Commands[0].Script) + " -n shop"
+		upgrade := manualUpgrade()
 		h := copyChart(ctx, sampleChart)
 		values := func(image string) string { return "applicationName: web, application: {image: '" + image + "'}" }
 
 		By("releasing a good image and a bad one")
-		Expect(blocks[0].Commands[0].Missing(h.run(ctx, values("shop:1.0"), upgrade))).To(BeEmpty())
+		Expect(blocksOf(helmPage, "## Release")[0].Commands[0].Missing(h.run(ctx, values("shop:1.0"), upgrade))).To(BeEmpty())
 		Expect(podImages(ctx)).To(ConsistOf("shop:1.0"))
 		Expect(h.try(ctx, values("does-not-exist:1"), upgrade+" --timeout=2s").stderr).To(ContainSubstring("UPGRADE FAILED"))
 		h.run(ctx, "", "helm rollback shop 1 -n shop && kubectl wait appl/web --for=condition=Ready --timeout=1m -n shop")
@@ -32,7 +37,7 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 
 		By("keeping the hotfix")
 		h.run(ctx, values("shop:1.0.1"), upgrade)
-		expectShownOutput(ctx, h.folder, blocks[1].Commands[0])
+		expectShownOutput(ctx, h.folder, blocksOf(helmPage, "## Release after a hotfix")[0].Commands[0])
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.0.1"))
 
 		By("releasing the next image")
@@ -40,8 +45,59 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.1"))
 	})
 
+	Context("after a first release of two pods,", func() {
+		var h helmRelease
+		values := func(image string, replicas int) string {
+			return fmt.Sprintf("applicationName: web, application: {image: '%s', replicas: %d}", image, replicas)
+		}
+		BeforeEach(func(ctx SpecContext) {
+			h = copyChart(ctx, sampleChart)
+			h.run(ctx, values("shop:1.0", 2), manualUpgrade())
+		})
+
+		It("releases a fix after an undo", func(ctx SpecContext) {
+			h.run(ctx, values("shop:1.1", 2), manualUpgrade())
+			runHere(ctx, "kubectl rollout undo deployment/web && kubectl rollout status deployment/web")
+			Eventually(ctx, syncedMessage).Should(HavePrefix("The last release is undone"))
+			Eventually(ctx, podImages).Should(ConsistOf("shop:1.0", "shop:1.0"))
+			pods := podUIDs(ctx)
+
+			h.run(ctx, values("shop:1.0", 2), manualUpgrade())
+			Expect(podUIDs(ctx)).To(ConsistOf(pods))
+			expectShownOutput(ctx, h.folder, blocksOf(helmPage, "## Release after a hotfix")[0].Commands[0])
+			h.run(ctx, values("shop:1.2", 2), manualUpgrade())
+			Eventually(ctx, podImages).Should(ConsistOf("shop:1.2", "shop:1.2"))
+		})
+
+		It("starts a stopped service with another release, and no old pod", func(ctx SpecContext) {
+			runHere(ctx, "kubectl scale deployment/web --replicas=0")
+			Eventually(ctx, podUIDs).Should(BeEmpty())
+			stopped := replicaSetGeneration(ctx, "shop:1.0")
+
+			h.run(ctx, values("shop:1.1", 0), manualUpgrade()+" --rollback-on-failure")
+			runHere(ctx, scriptsOf(helmPage, "## Start a stopped service")[0])
+			h.run(ctx, values("shop:1.1", 2), manualUpgrade()+" --rollback-on-failure")
+			Eventually(ctx, podImages).Should(ConsistOf("shop:1.1", "shop:1.1"))
+			Expect(replicaSetGeneration(ctx, "shop:1.0")).To(Equal(stopped))
+		})
+
+		// The simulated nodes run no container, so the spec runs the hook's command itself, just before the upgrade.
+		It("starts only the new pods after the hook of a migration has stopped the Application", func(ctx SpecContext) {
+			hook := scriptsOf(migrationPage, "## In a hook of Helm or Argo CD")[0]
+			for _, step := range []struct{ from, to string }{{"shop:1.0", "shop:1.1"}, {"shop:1.1", "shop:1.2"}} {
+				runHere(ctx, hook)
+				Eventually(ctx, podUIDs).Should(BeEmpty())
+				stopped := replicaSetGeneration(ctx, step.from)
+
+				h.run(ctx, values(step.to, 2), manualUpgrade())
+				Eventually(ctx, podImages).Should(ConsistOf(step.to, step.to))
+				Expect(replicaSetGeneration(ctx, step.from)).To(Equal(stopped))
+			}
+		})
+	})
+
 	DescribeTable("names one way to end a kept hotfix after --rollback-on-failure has failed", func(ctx SpecContext, end func(context.Context)) {
-		upgrade := strings.TrimSpace(blocksOf("deploy/docs/release.md", "## With Helm")[0].Commands[0].Script) + " --rollback-on-failure -n shop"
+		upgrade := manualUpgrade() + " --rollback-on-failure"
 		h := copyChart(ctx, sampleChart)
 		values := func(image string) string { return "applicationName: web, application: {image: '" + image + "'}" }
 		namesOnlyTake := And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("Absorb")))

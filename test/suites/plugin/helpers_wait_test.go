@@ -62,13 +62,13 @@ func setPodStatus(ctx context.Context, image, recording string, at time.Time, ch
 // the new pods for only a second.
 func runManualJob(ctx context.Context, spec string) result {
 	GinkgoHelper()
-	return runWithFile(ctx, manualScript("### Without the gate")+" --logs --stable-for=1s", spec)
+	return runWithFile(ctx, manualScript("## Without the gate")+" --logs --stable-for=1s", spec)
 }
 
-// manualScript returns the first shell block below a heading of the page on releases.
+// manualScript returns the first shell block below a heading of the pipeline reference.
 func manualScript(heading string) string {
 	GinkgoHelper()
-	return scriptsOf("deploy/docs/release.md", heading)[0]
+	return scriptsOf("deploy/docs/reference/pipeline.md", heading)[0]
 }
 
 // manualJob returns the manual's CI job with its gate. To be quick, it does not watch the new pods.

@@ -15,10 +15,15 @@ import (
 )
 
 const (
-	conflictsPage = "deploy/docs/conflicts.md"
-	rollbackPage  = "deploy/docs/rollback.md"
-	migrationPage = "deploy/docs/migration.md"
-	onCallRole    = "application-on-call"
+	conflictsPage      = "deploy/docs/conflicts.md"
+	rollbackPage       = "deploy/docs/rollback.md"
+	migrationPage      = "deploy/docs/migration.md"
+	pluginPage         = "deploy/docs/plugin.md"
+	helmPage           = "deploy/docs/helm.md"
+	onCallPage         = "deploy/docs/on-call.md"
+	conflictsReference = "deploy/docs/reference/conflicts.md"
+	rollbackReference  = "deploy/docs/reference/rollback.md"
+	onCallRole         = "application-on-call"
 )
 
 // Each spec begins with shop:1.0 under the default policies, and runs under the sample Role for a person on call.
@@ -32,14 +37,14 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 	})
 
 	It("releasing with kubectl, and restarting", func(ctx SpecContext) {
-		r.follow(ctx, blocksOf("deploy/docs/release.md", "## By hand")[:2]...)
+		r.follow(ctx, blocksOf("deploy/docs/release.md", "## By hand")...)
 		r.follow(ctx, blocksOf("deploy/docs/release.md", "## Restarting the pods")...)
 		r.expectLastingImage(ctx, "shop:1.1")
 	})
 
 	It("releasing with the plugin", func(ctx SpecContext) {
-		blocks := blocksOf("deploy/docs/release.md", "## By hand")
-		r.follow(ctx, blocks[0], blocks[2])
+		r.edit("spec: {image: 'shop:1.1'}")
+		r.follow(ctx, blocksOf(pluginPage, "## Preview and watch a release")...)
 		r.expectLastingImage(ctx, "shop:1.1")
 	})
 
@@ -78,43 +83,46 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 
 		It("keeping it with kubectl", func(ctx SpecContext) {
 			pods := podUIDs(ctx)
-			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")[:2]...)
+			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")...)
 			Expect(podUIDs(ctx)).To(ConsistOf(pods))
 			r.expectLastingImage(ctx, "shop:1.0.1")
 		})
 
 		It("keeping it with the plugin", func(ctx SpecContext) {
 			pods := podUIDs(ctx)
-			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")[2:]...)
+			r.follow(ctx, blocksOf(pluginPage, "### Keep a hotfix")...)
 			r.edit("spec: {image: 'shop:1.0.1'}")
 			Expect(podUIDs(ctx)).To(ConsistOf(pods))
 			r.expectLastingImage(ctx, "shop:1.0.1")
 		})
 
-		It("undoing it with kubectl", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[:1]...)
+		It("discarding it with kubectl", func(ctx SpecContext) {
+			r.run(ctx, "kubectl set env deployment/web SKIP_MAIL=true")
+			r.follow(ctx, blocksOf(conflictsPage, "## Discard the hotfix")...)
+			r.run(ctx, scriptsOf(conflictsPage, "## Discard the hotfix")[0])
+			Expect(theContainer(ctx)).To(HaveField("Env", BeEmpty()))
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
-		It("undoing it with the plugin", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Undo the hotfix")[1:]...)
+		It("discarding it with the plugin", func(ctx SpecContext) {
+			r.follow(ctx, blocksOf(pluginPage, "### Discard a hotfix")...)
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
 		It("replacing it with only the file", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")[:2]...)
-			r.follow(ctx, blocksOf("deploy/docs/release.md", "## By hand")[:2]...)
+			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")...)
+			r.follow(ctx, blocksOf("deploy/docs/release.md", "## By hand")...)
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
 
 		It("replacing it with kubectl", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Replace the hotfix")[:2]...)
+			r.follow(ctx, blocksOf(conflictsReference, "## Replace a hotfix in one step")...)
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
 
 		It("replacing it with the plugin", func(ctx SpecContext) {
 			r.edit("spec: {image: 'shop:1.1'}")
-			r.follow(ctx, blocksOf(conflictsPage, "## Replace the hotfix")[2:]...)
+			r.follow(ctx, blocksOf(pluginPage, "### Replace a hotfix")...)
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
 
@@ -126,14 +134,14 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 			r.edit("spec: {image: 'shop:1.1'}")
 			r.run(ctx, "! {\n"+script+"\n}")
 
-			r.follow(ctx, blocksOf(conflictsPage, "## Replace the hotfix")[2:]...)
+			r.follow(ctx, blocksOf(pluginPage, "### Replace a hotfix")...)
 			r.run(ctx, script+" && kubectl delete job/migrate")
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
 
 		It("keeping it under Flux", func(ctx SpecContext) {
 			mustKubectl(ctx, "label", "appl/web", "kustomize.toolkit.fluxcd.io/name=shop")
-			blocks := blocksOf("deploy/docs/reference/conflicts.md", "## Keep a hotfix until it is in Git")
+			blocks := blocksOf(conflictsReference, "## Keep a hotfix until it is in Git")
 			r.follow(ctx, blocks[0])
 
 			By("syncing before the commit")
@@ -155,37 +163,41 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 			r.run(ctx, commit)
 		})
 
-		DescribeTable("rolling back", func(ctx SpecContext, heading string) {
-			r.follow(ctx, blocksOf(rollbackPage, heading)...)
+		DescribeTable("rolling back", func(ctx SpecContext, page, heading string) {
+			r.follow(ctx, blocksOf(page, heading)...)
 			r.edit("spec: {image: 'shop:1.0'}")
 			r.expectLastingImage(ctx, "shop:1.0")
 		},
-			Entry("with the earlier file", "## Apply the earlier file"),
-			Entry("with the plugin", "## Roll back with the plugin"),
+			Entry("with the earlier file", rollbackPage, "## Apply the earlier file"),
+			Entry("with the plugin", pluginPage, "## Roll back"),
 		)
 
 		It("going back two releases", func(ctx SpecContext) {
 			r.release(ctx, "spec: {image: 'shop:1.2'}")
-			r.follow(ctx, blocksOf(rollbackPage, "### Go back further")...)
+			r.follow(ctx, blocksOf(rollbackReference, "### Go back further")...)
 			r.edit("spec: {image: 'shop:1.0'}")
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
 		It("rolling back past a hotfix", func(ctx SpecContext) {
 			r.hotfix(ctx, "shop:1.1.1")
-			r.follow(ctx, blocksOf(rollbackPage, "## After a change with kubectl")...)
+			r.follow(ctx, blocksOf(rollbackReference, "## After a change with kubectl")...)
 			r.edit("spec: {image: 'shop:1.0'}")
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
-		It("replacing it at zero replicas", func(ctx SpecContext) {
+		DescribeTable("replacing it at zero replicas", func(ctx SpecContext, page, heading string) {
 			r.run(ctx, "kubectl scale deployment/web --replicas=0")
 			Eventually(ctx, podUIDs).Should(BeEmpty())
 			stopped := replicaSetGeneration(ctx, "shop:1.1")
-			r.follow(ctx, blocksOf(conflictsPage, "## After scaling to zero")...)
+			r.follow(ctx, blocksOf(page, heading)...)
+			r.release(ctx, "spec: {replicas: 2}")
 			r.expectLastingImage(ctx, "shop:1.0")
 			Expect(replicaSetGeneration(ctx, "shop:1.1")).To(Equal(stopped), "no pod of the stopped release should start")
-		})
+		},
+			Entry("with a count of zero in the file", "deploy/docs/stop.md", "## After scaling to zero"),
+			Entry("with a scale after the release", conflictsReference, "## A release at zero replicas"),
+		)
 	})
 })
 

@@ -177,3 +177,22 @@ var _ = DescribeTable("The manual's migration with the service stopped passes th
 	Entry("with a count", "replicas: 2"),
 	Entry("with an autoscaler", "autoscaling: {minReplicas: 2, maxReplicas: 4}"),
 )
+
+var _ = It("The manual's migration of a file without a count runs its Job, and starts no old pod", withControllers, func(ctx SpecContext) {
+	r := &reader{folder: GinkgoT().TempDir()}
+	job := blocksOf(migrationPage, "# Running a migration")[0].YAML
+	Expect(os.WriteFile(filepath.Join(r.folder, "migrate.yaml"), []byte(job), 0o600)).To(Succeed())
+	r.release(ctx, "spec: {image: 'shop:1.0'}")
+
+	r.run(ctx, "kubectl scale deployment/web --replicas=0")
+	r.run(ctx, scriptsOf(migrationPage, offlineMigration)[0]+" && kubectl delete job/migrate")
+	stopped := replicaSetGeneration(ctx, "shop:1.0")
+
+	r.edit("spec: {image: 'shop:1.1'}")
+	r.run(ctx, scriptsOf(migrationPage, "### If your file has no count")[0])
+	Eventually(ctx, podImages).Should(ConsistOf("shop:1.1", "shop:1.1"))
+	Expect(replicaSetGeneration(ctx, "shop:1.0")).To(Equal(stopped))
+
+	r.release(ctx, "spec: {image: 'shop:2.0'}")
+	Eventually(ctx, podImages).Should(ConsistOf("shop:2.0", "shop:2.0"))
+})

@@ -60,7 +60,7 @@ var _ = It("A passing job names the hotfix that its release has removed, and the
 
 var _ = It("The manual's pipeline for kubectl passes a good release, and fails others with their cause", withControllers, func(ctx SpecContext) {
 	bindSampleRole(ctx, "application-release")
-	script := `kubectl() { command kubectl --as=application-release --namespace=` + namespace + ` "$@"; }` + "\n" + manualScript("### Without the plugin")
+	script := `kubectl() { command kubectl --as=application-release --namespace=` + namespace + ` "$@"; }` + "\n" + manualScript("## Without the plugin")
 	script = strings.Replace(script, "--timeout=10s", "--timeout=3s", 1)
 	good := runWithFile(ctx, strings.Replace(script, "--timeout=15m", "--timeout=1m", 1), "{image: a:1}")
 	Expect(good.stderr).NotTo(MatchRegexp(permissionWarning))

@@ -2,7 +2,7 @@
 {{- if .Values.application }}
   {{- $name := .Values.applicationName | default .Release.Name | toString }}
   {{- $spec := deepCopy .Values.application }}
-  {{- $otherManagers := "Under Flux or Argo CD, take --field-manager from the table in the operator's deploy/docs/adopt.md." }}
+  {{- $otherManagers := "Under Flux or Argo CD, take --field-manager from the table in the operator's deploy/docs/adopt-gitops.md." }}
   {{- $nextSteps := "Then deploy exactly the spec that it prints, with the running image tag and --take-ownership. Make changes in the next upgrade, because a client-side release would skip them in this one." }}
 
   {{- /* The operator leaves a Deployment alone that has no owner and no consent, as after an uninstall, so the release would change nothing. */}}

@@ -42,7 +42,7 @@ func OrphanSteps(out io.Writer, target shell.Target, app *v1alpha1.Application) 
 	}
 	if tool != nil {
 		fmt.Fprintf(out, "%s deploys the Application. To keep the pods, set deletionPolicy: Orphan in its source, and deploy that by itself. "+
-			"Replace the Application with these manifests only after the check in deploy/docs/adopt.md#going-back has passed.\n", tool.Name)
+			"Replace the Application with these manifests only after the check in deploy/docs/adopt-gitops.md#going-back has passed.\n", tool.Name)
 		if tool == deploytools.ArgoCD {
 			fmt.Fprintln(out, "Argo CD must also prune in the background.")
 		}
@@ -55,5 +55,5 @@ func OrphanSteps(out io.Writer, target shell.Target, app *v1alpha1.Application) 
 	policy := target.Kubectl("patch", spec.Reference(app.Name), "--type=merge", `--patch={"spec":{"deletionPolicy":"Orphan"}}`)
 	remove := target.Kubectl("delete", spec.Reference(app.Name), "--cascade=orphan")
 	fmt.Fprintf(out, "To remove the Application, release the operator's claims, and keep its children running:\n  %s\n  %s\n", policy, remove)
-	fmt.Fprintln(out, "If another tool than kubectl deploys the Application, follow deploy/docs/adopt.md#going-back instead.")
+	fmt.Fprintln(out, "If another tool than kubectl deploys the Application, follow deploy/docs/adopt-gitops.md#going-back instead.")
 }
