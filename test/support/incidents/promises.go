@@ -37,7 +37,9 @@ var Promises = []Promise{
 		{"under Yield, a conflict holds back no release", Incident.yields},
 		{"after the undo of an image, another hotfix ends the wait", Incident.hasHotfixAfterUndo},
 	}},
-	{Name: "no hotfix is called an undo", IsBroken: Incident.callsHotfixAnUndo},
+	{Name: "no hotfix is called an undo", IsBroken: Incident.callsHotfixAnUndo, Exceptions: []Exception{
+		{"under Yield, the fields of an undone release stay out beside a later hotfix", Incident.yieldsAfterUndo},
+	}},
 	{Name: "the undo of a release is called an undo", IsBroken: Incident.hidesUndo, Exceptions: []Exception{
 		{"under Yield, the rest of the release is applied again", Incident.yields},
 		{"a stopped release has its own remedy", Incident.isStopped},
@@ -171,6 +173,10 @@ func (s Step) changesPodsWithKubectl() bool {
 }
 
 func (i Incident) yields() bool { return i.Policy == v1alpha1.ConflictYield }
+
+func (i Incident) yieldsAfterUndo() bool {
+	return i.yields() && slices.ContainsFunc(i.Steps, func(step Step) bool { return step.Command == Undo })
+}
 
 // undoEndsWait reports whether the last step is an undo to the file's image, and the Deployment has lacked the file's pods since their release.
 func (i Incident) undoEndsWait() bool {
