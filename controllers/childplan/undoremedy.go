@@ -19,9 +19,12 @@ func (u UndoConflict) Fact(app *v1alpha1.Application) string {
 	return fact + ": Deployment " + app.Name + " has gone back to earlier pods"
 }
 
+// LeaveEntranceOut belongs beside the revert while a load balancer or a route waits, because the revert ends that wait.
+const LeaveEntranceOut = "Leave any new load balancer, node port or route out of that revert, or it publishes the earlier pods"
+
 // RemedyOfUndo has the sentences that follow [UndoConflict.Fact]. The operator must see the revert before the fix, or the conflict
-// stays. takeShared is the plugin's command take --shared.
-func RemedyOfUndo(app *v1alpha1.Application, takeShared string) string {
+// stays. takeShared is the plugin's command take --shared. beforeWait has sentences on what else must happen first, and may have empty ones.
+func RemedyOfUndo(app *v1alpha1.Application, takeShared string, beforeWait ...string) string {
 	isInHelmRelease := fieldmanager.IsInHelmRelease(app)
 	isShared := hotfix.PolicyOf(app) == v1alpha1.HotfixShare
 
@@ -41,6 +44,11 @@ func RemedyOfUndo(app *v1alpha1.Application, takeShared string) string {
 		revert += ", with " + strings.Join(settings, " and ")
 	}
 
+	for _, sentence := range beforeWait {
+		if sentence != "" {
+			revert += ". " + sentence
+		}
+	}
 	if isShared && isInHelmRelease {
 		return revert + ". Wait for Synced, run " + takeShared + " once, and then release your fix"
 	}

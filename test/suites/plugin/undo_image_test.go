@@ -95,8 +95,23 @@ var _ = Describe("After the undo of an image,", withControllers, func() {
 		givenUndoneImage(ctx, "replicas: 1")
 		scale(ctx, "kubectl", 2)
 		Eventually(ctx, syncedMessage).Should(And(namesUndo, ContainSubstring("owns replicas, which is 2"), Not(ContainSubstring("take web --all"))))
+		for name, text := range map[string]string{"the message": syncedMessage(ctx), "conflicts": oneLine(plugin(ctx, "conflicts", "web").stdout)} {
+			Expect(text).To(MatchRegexp(`The other conflicts must end too.*Wait for Synced`), name)
+		}
 		revertAndFix(ctx, "replicas: 2")
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+	})
+
+	It("and a later load balancer, the remedy leaves that out, so that the earlier pods stay private", func(ctx SpecContext) {
+		const private = "port: 80, expose: ClusterIP"
+		givenUndoneImage(ctx, private)
+		givenHandled(ctx, specOf(badImage, "port: 80, expose: LoadBalancer"))
+		screens := screensOnConflict(ctx, specOf(badImage, "port: 80, expose: LoadBalancer"))
+		for _, name := range []string{"the message", "the page", "status web", "conflicts web", "diff"} {
+			Expect(screens[name]).To(MatchRegexp(`Leave (any new load balancer|the new settings)`), name)
+		}
+		revertAndFix(ctx, private)
+		Expect(theService(ctx).Spec.Type).To(BeEquivalentTo("ClusterIP"))
 	})
 
 	DescribeTable("the remedy has the setting that the revert needs", func(ctx SpecContext, before, inRevert string) {
@@ -158,17 +173,20 @@ var _ = Describe("After the undo of an image,", withControllers, func() {
 		Expect(statusText(ctx)).To(namesUndo)
 	})
 
-	It("no screen advises a revert if the undo has brought failing pods back", func(ctx SpecContext) {
+	DescribeTable("no screen advises a revert if the undo has brought back", func(ctx SpecContext, bad, cause string) {
 		const deadline = "progressDeadlineSeconds: 1"
 		releaseWorkingRevision(ctx, specOf(goodImage, deadline))
-		releaseRevision(ctx, specOf("image: "+unpullableImage, deadline))
+		releaseRevision(ctx, specOf(bad, deadline))
 		releaseRevision(ctx, specOf(goodImage, deadline))
 		undoRollout(ctx)
-		Eventually(ctx, theApplication).Should(HaveField("Status.Message", And(ContainSubstring("Releases are blocked"), ContainSubstring("cannot pull"))))
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", And(ContainSubstring("Releases are blocked"), Not(namesUndo), ContainSubstring(cause))))
 		for name, text := range screensOnConflict(ctx, specOf(fixImage, deadline)) {
 			Expect(text).NotTo(ContainSubstring("First revert"), name)
 		}
-	})
+	},
+		Entry("failing pods", "image: "+unpullableImage, "cannot pull"),
+		Entry("pods that cannot be created", "image: 'a:2', serviceAccountName: absent", "absent"),
+	)
 })
 
 var _ = DescribeTable("No screen calls a hotfix an undo:", withControllers, func(ctx SpecContext, script string) {
