@@ -89,20 +89,26 @@ var _ = Describe("The log of a job", withControllers, func() {
 		Expect(theApplication(ctx).Spec.Args).To(ConsistOf("s3cr3t-kept"))
 	})
 
-	It("lacks a webhook's warning about an import, which a person sees while the manifest goes to a file", func(ctx SpecContext) {
+	It("lacks a webhook's warning about an import, which a person sees while either stream goes to a file", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, specWithSecrets("a:1"))
 		mustKubectl(ctx, "create", "deployment", "plain", "--image=a:1")
 		inAdmission("deployments", admissionv1.AdmissionResponse{Allowed: true, Warnings: []string{quotedSecrets}})(ctx)
 		Expect(plugin(ctx, "import", "plain").stderr).To(And(ContainSubstring("a warning of the API server is hidden"), Not(ContainSubstring(formerSecret))))
 
-		user, program := openTerminal()
-		command, err := env.KubectlCommand(ctx, "application", "import", "plain", "--namespace="+namespace)
-		Expect(err).NotTo(HaveOccurred())
-		command.Env, command.Stderr = append(command.Environ(), "CI=false"), program
-		Expect(command.Output()).To(ContainSubstring("kind: Application"))
-		Expect(program.Close()).To(Succeed())
-		screen, _ := io.ReadAll(user) // the end of a terminal is an error
-		Expect(string(screen)).To(ContainSubstring(formerSecret))
+		for _, redirected := range []string{"the manifest", "the messages"} {
+			user, program := openTerminal()
+			command, err := env.KubectlCommand(ctx, "application", "import", "plain", "--namespace="+namespace)
+			Expect(err).NotTo(HaveOccurred())
+			var file strings.Builder
+			command.Env, command.Stdout, command.Stderr = append(command.Environ(), "CI=false"), &file, program
+			if redirected == "the messages" {
+				command.Stdout, command.Stderr = program, &file
+			}
+			Expect(command.Run()).To(Succeed())
+			Expect(program.Close()).To(Succeed())
+			screen, _ := io.ReadAll(user) // the end of a terminal is an error
+			Expect(string(screen)+file.String()).To(And(ContainSubstring("kind: Application"), ContainSubstring(formerSecret)), redirected)
+		}
 	})
 
 	It("keeps the text of a denial, without a token of the spec", func(ctx SpecContext) {

@@ -22,7 +22,7 @@ var (
 	ownWords = anyOf("^(?:"+prose+"|", harmlessQuotations, ")*")
 	relay    = anyOf("", relays, "")
 	// fixedWords are those of a node that stay even if a value equals one of them.
-	fixedWords = anyOf("", slices.Concat(knownPhrases, relays), "")
+	fixedWords = anyOf("", slices.Concat(knownPhrases, nodePhrases, relays), "")
 
 	knownPhrase = anyOf("(?i)", slices.Concat(knownPhrases, programPhrases), "")
 	// namedProgram matches each of the programPhrases.
@@ -127,18 +127,21 @@ func replaceBetween(text string, kept [][]int, replace func(string) string) stri
 
 // runs reports whether a name is the program of a container's or a probe's command that expands no variable.
 func (p *Pod) runs(name string) bool {
-	var commands [][]string
 	for _, c := range p.containers("") {
+		var commands [][]string
 		if len(c.Command) > 0 {
 			commands = append(commands, slices.Concat(c.Command, c.Args))
 		}
-	}
-	for _, probe := range p.probes() {
-		if probe.Exec != nil {
-			commands = append(commands, probe.Exec.Command)
+		for _, probe := range []*corev1.Probe{c.ReadinessProbe, c.LivenessProbe, c.StartupProbe} {
+			if probe != nil && probe.Exec != nil {
+				commands = append(commands, probe.Exec.Command)
+			}
+		}
+		if slices.ContainsFunc(commands, func(command []string) bool { return slices.Index(command, name) == 0 && !expandsVariable(c, command) }) {
+			return true
 		}
 	}
-	return slices.ContainsFunc(commands, func(command []string) bool { return slices.Index(command, name) == 0 && !expandsVariable(command) })
+	return false
 }
 
 // containers returns the container with a name, or all if the name is empty.

@@ -26,12 +26,14 @@ func TestADenialLosesOnlyTheValueThatItCuts(t *testing.T) {
 		denied = `admission webhook "a" denied the request: `
 		image  = "registry.example.com/team/shop/api-worker:1.0"
 		key    = "-----BEGIN OPENSSH PRIVATE KEY-----\nb3BlbnNzaC1rZXktdjEAAAAA\nBG5vbmUAAAAEbm9uZQ"
+		login  = "Server=db.example.com;Database=shop&a; User=app; Pwd=Xy7$k!92#Lm"
 	)
-	object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"args": []any{image, key}}}}
+	object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"args": []any{image, key, login}}}}
 	for _, c := range []struct{ name, answer, want string }{
 		{"another text with the value's beginning", "registry.example.com/team/shop/api:1.2 is not from our registry", "*** is not from our registry"},
 		{"a cut value", "found " + image[:36] + "…", "found ***"},
-		{"a value whose lines are joined", "found " + strings.ReplaceAll(key, "\n", " ") + " in args", "found *** *** *** in args"},
+		{"a value whose lines are joined", "found " + strings.ReplaceAll(key, "\n", " ") + " in args", "found ***"},
+		{"a value with an escape, and then a password with punctuation", "found " + strings.ReplaceAll(login, "&", `\u0026`), "found ***"},
 	} {
 		if got := redact.QuotesOf(object).Hide(denied + c.answer); got != denied+c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, denied+c.want)
