@@ -15,7 +15,9 @@ var _ = Describe("While a release waits behind a hotfix,", withControllers, func
 		return fmt.Sprintf("{image: '%s', port: 8080, expose: LoadBalancer, service: {spec: {loadBalancerSourceRanges: [%s]}}, %s}",
 			image, ranges, strings.Join(more, ", "))
 	}
-	liveRanges := func(ctx context.Context) string { return strings.Join(theService(ctx).Spec.LoadBalancerSourceRanges, ", ") }
+	liveRanges := func(ctx context.Context) string {
+		return strings.Join(theService(ctx).Spec.LoadBalancerSourceRanges, ", ")
+	}
 
 	BeforeEach(func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, spec("a:1", "10.0.0.0/8"))
