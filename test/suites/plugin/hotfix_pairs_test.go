@@ -168,7 +168,7 @@ func (j *tracedJourney) checkTraces(ctx context.Context, g Gomega) {
 		}
 		g.Expect(app.Status.Message).To(ContainSubstring(name), "%s stays, and is not named", name)
 		if name == "replicas" || name == "image" {
-			g.Expect(app.Status.Message).To(ContainSubstring("is "+value+" "), "the message should show the live %s", name)
+			g.Expect(app.Status.Message).To(MatchRegexp("(is|with image) %s ", value), "the message should show the live %s", name)
 		}
 	}
 

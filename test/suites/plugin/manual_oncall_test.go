@@ -76,7 +76,7 @@ var _ = Describe("The page for a person on call works as printed under its Role,
 		limits := func(ctx context.Context) string {
 			return kubectlInNamespace(ctx, "", "get", "hpa/web", "--output=jsonpath={.spec.minReplicas}-{.spec.maxReplicas}")
 		}
-		r.run(ctx, "kubectl get hpa/web")
+		r.run(ctx, "kubectl get hpa | grep Deployment/web")
 		r.run(ctx, scriptsOf(onCallPage, addingPods)[1])
 		awaitConflicts(ctx)
 		Expect(limits(ctx)).To(Equal("5-10"))

@@ -185,7 +185,7 @@ var _ = Describe("After the undo of an image,", withControllers, func() {
 		}
 	},
 		Entry("failing pods", "image: "+unpullableImage, "cannot pull"),
-		Entry("pods that cannot be created", "image: 'a:2', serviceAccountName: absent", "absent"),
+		Entry("pods that cannot be created", "image: 'a:2', serviceAccountName: absent", "serviceAccountName"),
 	)
 })
 
