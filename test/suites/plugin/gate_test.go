@@ -17,7 +17,7 @@ type gatedJob struct{ reader }
 
 func newGatedJob(ctx context.Context, fields string) *gatedJob {
 	GinkgoHelper()
-	binding := strings.NewReplacer("shop", namespace, "deploy/", "../../../deploy/").Replace(manualScript("## In a CI pipeline"))
+	binding := strings.NewReplacer("shop", namespace, "deploy/", "../../../deploy/").Replace(scriptsOf("deploy/docs/release.md", "## In a CI pipeline")[0])
 	bound := paste(ctx, binding)
 	Expect(bound.code).To(BeZero(), bound.stderr)
 	Eventually(ctx, func() int {
