@@ -23,6 +23,8 @@ var (
 	relay    = anyOf("", relays, "")
 	// fixedWords are those of a node that stay even if a value equals one of them.
 	fixedWords = anyOf("", slices.Concat(knownPhrases, nodePhrases, relays), "")
+	// nodePhrase matches a message that has nothing but one such sentence.
+	nodePhrase = anyOf("^(?:Error: )?", nodePhrases, "$")
 
 	knownPhrase = anyOf("(?i)", slices.Concat(knownPhrases, programPhrases), "")
 	// namedProgram matches each of the programPhrases.
@@ -74,7 +76,7 @@ func (p *Pod) keep(by author, message string) string {
 	switch {
 	case message == "":
 		return ""
-	case by == blind:
+	case by == blind, by == node && nodePhrase().MatchString(message):
 		return Denial(withoutCredentials(message))
 	case by == node:
 		return p.withoutQuotations(p.withoutValues(p.withoutForeignPaths(message)))
@@ -89,7 +91,7 @@ func (p *Pod) withoutValues(message string) string {
 		content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&corev1.Pod{Spec: p.Spec}) // the Go type always converts
 		p.quotes = new(QuotesOf(&unstructured.Unstructured{Object: content}))
 	}
-	message = p.quotes.withoutLongValues(message)
+	message = p.quotes.withoutCutValues(p.quotes.withoutWholeValues(message), p.onlyKnownPhrases)
 	return replaceBetween(message, fixedWords().FindAllStringIndex(message, -1), p.quotes.withoutWords)
 }
 

@@ -1,6 +1,8 @@
 package redact_test
 
 import (
+	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -17,6 +19,26 @@ func TestOnlyTheProgramOfACommandStaysInAMessage(t *testing.T) {
 		object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"command": []any{c.first, "--token=s3cr3t"}}}}
 		if got := redact.QuotesOf(object).Hide(`exec: "` + c.first + `" --token=s3cr3t`); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestADenialShowsNoValueInAnySpelling(t *testing.T) {
+	for name, values := range map[string][]any{
+		"several lines":       {"[database]\nhost:db.example.com\nuser:app&co\npassword: S&cretPassw0rd"},
+		"a second value":      {"https://db.example.com/shop/orders?a=1&b=2", "with Tr0ub4dor&horse"},
+		"the same beginnings": {"host=db.example.com,dbname=shop,user=app&co Zq7first", "host=db.example.com,dbname=shop,user=app&co A&Zq7<2nd"},
+	} {
+		quotes := redact.QuotesOf(&unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"args": values}}})
+		encoded, err := json.Marshal(values)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, answer := range []string{string(encoded), strings.ReplaceAll(string(encoded), `\u00`, `\x`)} {
+			got := quotes.Hide(`admission webhook "a" denied the request: found ` + strings.ReplaceAll(answer, `","`, `", "`))
+			if regexp.MustCompile(`Passw0rd|Tr0ub|Zq7`).MatchString(got) {
+				t.Errorf("%s: got %q, want no value", name, got)
+			}
 		}
 	}
 }
