@@ -19,8 +19,8 @@ func (u UndoConflict) Fact(app *v1alpha1.Application) string {
 	return fact + ": Deployment " + app.Name + " has gone back to earlier pods"
 }
 
-// LeaveEntranceOut belongs beside the revert while a load balancer or a route waits, because the revert ends that wait.
-const LeaveEntranceOut = "Leave any new load balancer, node port or route out of that revert, or it publishes the earlier pods"
+// RevertEntranceToo belongs beside the revert while a load balancer or a route waits, because the revert ends that wait.
+const RevertEntranceToo = "In that revert, also take back any new or changed load balancer, node port or route, or it publishes the earlier pods"
 
 // RemedyOfUndo has the sentences that follow [UndoConflict.Fact]. The operator must see the revert before the fix, or the conflict
 // stays. takeShared is the plugin's command take --shared. beforeWait has sentences on what else must happen first, and may have empty ones.

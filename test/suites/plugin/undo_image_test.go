@@ -108,7 +108,7 @@ var _ = Describe("After the undo of an image,", withControllers, func() {
 		givenHandled(ctx, specOf(badImage, "port: 80, expose: LoadBalancer"))
 		screens := screensOnConflict(ctx, specOf(badImage, "port: 80, expose: LoadBalancer"))
 		for _, name := range []string{"the message", "the page", "status web", "conflicts web", "diff"} {
-			Expect(screens[name]).To(MatchRegexp(`Leave (any new load balancer|the new settings)`), name)
+			Expect(screens[name]).To(MatchRegexp(`take back any new or changed load balancer|Leave the new settings`), name)
 		}
 		revertAndFix(ctx, private)
 		Expect(theService(ctx).Spec.Type).To(BeEquivalentTo("ClusterIP"))
@@ -170,7 +170,7 @@ var _ = Describe("After the undo of an image,", withControllers, func() {
 		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring("cannot pull")))
 		undoRollout(ctx)
 		Eventually(ctx, syncedMessage).Should(namesUndo)
-		Expect(statusText(ctx)).To(namesUndo)
+		Eventually(ctx, statusText).Should(namesUndo)
 	})
 
 	DescribeTable("no screen advises a revert if the undo has brought back", func(ctx SpecContext, bad, cause string) {
@@ -186,6 +186,7 @@ var _ = Describe("After the undo of an image,", withControllers, func() {
 	},
 		Entry("failing pods", "image: "+unpullableImage, "cannot pull"),
 		Entry("pods that cannot be created", "image: 'a:2', serviceAccountName: absent", "serviceAccountName"),
+		Entry("pods that cannot be scheduled", "image: 'a:2', nodeSelector: {absent: label}", "nodeSelector"),
 	)
 })
 
