@@ -42,6 +42,11 @@ var pluginCommands = []string{
 	"keep web-0 --all --dry-run=client", "take web-0 --all --dry-run=client", "take --all-applications --all --dry-run=client",
 }
 
+// An invocation is a program with its arguments. An empty program is kubectl.
+type invocation struct {
+	program, command string
+}
+
 // measurePlugin compares the CPU time of the plugin's commands with that of kubectl, among Applications that have one conflict each.
 func measurePlugin(ctx context.Context, sizes, baseline string, rounds int) error {
 	counts, err := numbers(sizes)
@@ -52,6 +57,13 @@ func measurePlugin(ctx context.Context, sizes, baseline string, rounds int) erro
 	if err != nil {
 		return err
 	}
+	calls := []invocation{{command: yardstick}}
+	for _, command := range pluginCommands {
+		calls = append(calls, invocation{program: plugin, command: command})
+		if baseline != "" {
+			calls = append(calls, invocation{program: baseline, command: command})
+		}
+	}
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
 	fmt.Fprintln(table, "| Applications\t| command\t| CPU, s\t| times kubectl\t| baseline: CPU, s\t| times kubectl\t|")
 	fmt.Fprintln(table, "| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t|")
@@ -60,10 +72,11 @@ func measurePlugin(ctx context.Context, sizes, baseline string, rounds int) erro
 			if err := b.contest(ctx, count); err != nil {
 				return err
 			}
-			kubectl, err := b.medianCPU(ctx, "", yardstick, rounds)
+			seconds, err := b.medianCPU(ctx, calls, rounds)
 			if err != nil {
 				return err
 			}
+			kubectl := seconds[invocation{command: yardstick}]
 			fmt.Fprintf(table, "| %d\t| kubectl %s\t| %.2f\t|\t|\t|\t|\n", count, yardstick, kubectl)
 			for _, command := range pluginCommands {
 				fmt.Fprintf(table, "| %d\t| %s\t|", count, command)
@@ -72,11 +85,8 @@ func measurePlugin(ctx context.Context, sizes, baseline string, rounds int) erro
 						fmt.Fprint(table, "\t|\t|")
 						continue
 					}
-					seconds, err := b.medianCPU(ctx, program, command, rounds)
-					if err != nil {
-						return err
-					}
-					fmt.Fprintf(table, " %.2f\t| %.1f\t|", seconds, seconds/kubectl)
+					own := seconds[invocation{program: program, command: command}]
+					fmt.Fprintf(table, " %.2f\t| %.1f\t|", own, own/kubectl)
 				}
 				fmt.Fprintln(table)
 			}
@@ -120,26 +130,42 @@ func (b *testbed) contest(ctx context.Context, count int) error {
 	})
 }
 
-// medianCPU returns the CPU seconds of a command. An empty program is kubectl. A first run, which fills the discovery cache, does not count.
-func (b *testbed) medianCPU(ctx context.Context, program, command string, rounds int) (float64, error) {
-	var times []time.Duration
+// medianCPU returns the CPU seconds of each invocation. Each round runs all of them, so that a change in the machine's speed affects them alike.
+// A first round, which fills the discovery cache, does not count.
+func (b *testbed) medianCPU(ctx context.Context, calls []invocation, rounds int) (map[invocation]float64, error) {
+	times := map[invocation][]time.Duration{}
 	for range rounds + 1 {
-		run, err := b.KubectlCommand(ctx, append(strings.Fields(command), "--namespace="+b.namespace)...)
-		if err != nil {
-			return 0, err
+		for _, call := range calls {
+			used, err := b.invoke(ctx, call)
+			if err != nil {
+				return nil, err
+			}
+			times[call] = append(times[call], used)
 		}
-		if program != "" {
-			run.Path = program
-		}
-		var stderr bytes.Buffer
-		run.Stderr = &stderr
-		err = run.Run()
-
-		// The exit code 1 means that there are conflicts.
-		if _, hasExited := errors.AsType[*exec.ExitError](err); err != nil && !hasExited || strings.Contains(stderr.String(), "error:") {
-			return 0, fmt.Errorf("%s: %w: %s", command, err, &stderr)
-		}
-		times = append(times, run.ProcessState.UserTime()+run.ProcessState.SystemTime())
 	}
-	return quantile(times[1:], 50).Seconds(), nil
+	medians := map[invocation]float64{}
+	for call, all := range times {
+		medians[call] = quantile(all[1:], 50).Seconds()
+	}
+	return medians, nil
+}
+
+// invoke runs a program to its end, and returns its CPU time.
+func (b *testbed) invoke(ctx context.Context, call invocation) (time.Duration, error) {
+	run, err := b.KubectlCommand(ctx, append(strings.Fields(call.command), "--namespace="+b.namespace)...)
+	if err != nil {
+		return 0, err
+	}
+	if call.program != "" {
+		run.Path = call.program
+	}
+	var stderr bytes.Buffer
+	run.Stderr = &stderr
+	err = run.Run()
+
+	// The exit code 1 means that there are conflicts.
+	if _, hasExited := errors.AsType[*exec.ExitError](err); err != nil && !hasExited || strings.Contains(stderr.String(), "error:") {
+		return 0, fmt.Errorf("%s: %w: %s", call.command, err, &stderr)
+	}
+	return run.ProcessState.UserTime() + run.ProcessState.SystemTime(), nil
 }
