@@ -8,7 +8,7 @@ tool helm.sh/helm/v4/cmd/helm
 
 require (
 	github.com/argoproj/gitops-engine v0.7.1-0.20251006172252-b89b0871b414
-	github.com/fluxcd/cli-utils v1.5.0
+	github.com/fluxcd/cli-utils v1.5.1
 	github.com/fluxcd/pkg/envsubst v1.10.0
 	github.com/fluxcd/pkg/ssa v0.88.0
 	github.com/go-logr/logr v1.4.4
@@ -145,7 +145,7 @@ require (
 	k8s.io/klog/v2 v2.140.0 // indirect
 	k8s.io/kube-openapi v0.0.0-20260821135717-be32def86098 // indirect
 	k8s.io/kubectl v0.37.4 // indirect
-	k8s.io/kubernetes v1.37.3 // indirect
+	k8s.io/kubernetes v1.37.4 // indirect
 	k8s.io/utils v0.0.0-20261209134722-0fdc4ec4e9cd // indirect
 	oras.land/oras-go/v2 v2.6.2 // indirect
 	sigs.k8s.io/gateway-api v1.7.1 // indirect
