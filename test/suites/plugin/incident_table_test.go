@@ -26,53 +26,67 @@ type replayedRow struct {
 	incident incidents.Incident
 }
 
+// recordedRows returns the recorded tables of a policy.
+func recordedRows(policy v1alpha1.ConflictPolicy) incidents.Table {
+	table, err := incidents.Recorded("../../..", policy)
+	if err != nil {
+		panic(err)
+	}
+	return table
+}
+
 // sampleOfRows returns INCIDENT_ROWS rows of the recorded tables, in a seeded order.
 func sampleOfRows() (rows []*replayedRow) {
-	size, err := strconv.Atoi(cmp.Or(os.Getenv("INCIDENT_ROWS"), "6"))
+	size, err := strconv.Atoi(cmp.Or(os.Getenv("INCIDENT_ROWS"), "0"))
 	if err != nil {
 		panic("INCIDENT_ROWS must be a number")
 	}
 	for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
-		for _, suffix := range []string{".txt", "-four-steps.txt"} {
-			content, err := os.ReadFile("../../../controllers/application/testdata/incidents/" + strings.ToLower(string(policy)) + suffix)
-			if err != nil {
-				panic(err)
-			}
-			for _, row := range incidents.Parse(string(content)) {
-				rows = append(rows, &replayedRow{recorded: row, app: namedApp(fmt.Sprint("row-", len(rows))), incident: incidents.Start(policy)})
-			}
+		for _, row := range recordedRows(policy) {
+			rows = append(rows, &replayedRow{recorded: row, app: namedApp(fmt.Sprint("row-", len(rows))), incident: incidents.Start(policy)})
 		}
 	}
 	rand.New(rand.NewPCG(1, 0)).Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
 	return rows[:min(size, len(rows))]
 }
 
-var _ = Describe("The table of incidents", withControllers, func() {
-	const batchSize = 20
-	for batch := range slices.Chunk(sampleOfRows(), batchSize) {
-		It("shows the results of a real cluster, in the batch of "+string(batch[0].app), func(ctx SpecContext) {
-			awaitOperator := newBarrier(ctx)
-			for playing := batch; len(playing) > 0; {
-				for _, row := range playing {
-					row.send(ctx)
-				}
-				awaitOperator(ctx)
-				for _, row := range playing {
-					row.record(ctx)
-				}
-				playing = slices.DeleteFunc(slices.Clone(playing), func(row *replayedRow) bool { return !row.advance() })
-			}
-
-			var wrong []string
-			for _, row := range batch {
-				if got := row.incident.Row(); got != row.recorded {
-					wrong = append(wrong, fmt.Sprintf("under %s\n  the table:   %s\n  the cluster: %s", row.incident.Policy, row.recorded, got))
-				}
-			}
-			expectNoWrongCase(wrong, len(batch))
+var _ = Describe("The table of incidents shows the results of a real cluster:", withControllers, func() {
+	for _, scenario := range incidents.Scenarios {
+		It(scenario.Title, func(ctx SpecContext) {
+			recorded := recordedRows(scenario.Policy).Find(scenario.Commands)
+			expectRecordedResults(ctx, &replayedRow{recorded: recorded, app: "web", incident: incidents.Start(scenario.Policy)})
 		})
 	}
+
+	const batchSize = 20
+	for batch := range slices.Chunk(sampleOfRows(), batchSize) {
+		It("the batch of "+string(batch[0].app), func(ctx SpecContext) { expectRecordedResults(ctx, batch...) })
+	}
 })
+
+// expectRecordedResults replays some rows side by side.
+func expectRecordedResults(ctx context.Context, rows ...*replayedRow) {
+	GinkgoHelper()
+	awaitOperator := newBarrier(ctx)
+	for playing := rows; len(playing) > 0; {
+		for _, row := range playing {
+			row.send(ctx)
+		}
+		awaitOperator(ctx)
+		for _, row := range playing {
+			row.record(ctx)
+		}
+		playing = slices.DeleteFunc(slices.Clone(playing), func(row *replayedRow) bool { return !row.advance() })
+	}
+
+	var wrong []string
+	for _, row := range rows {
+		if got := row.incident.Row(); got != row.recorded {
+			wrong = append(wrong, fmt.Sprintf("under %s\n  the table:   %s\n  the cluster: %s", row.incident.Policy, row.recorded, got))
+		}
+	}
+	expectNoWrongCase(wrong, len(rows))
+}
 
 // advance adds the row's next command to the incident. It returns false if there is none, or if that command has nothing to do.
 func (r *replayedRow) advance() bool {

@@ -1,6 +1,7 @@
 package incidents
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -50,15 +51,43 @@ func TestEachPromiseNoticesItsFault(t *testing.T) {
 
 func TestDifferencesBeginWithTheShortestSequence(t *testing.T) {
 	row := func(commands, reason string) Row {
-		return Row{Commands: commands, Result: [...]string{"a", "a", "2", "ClusterIP", reason}}
+		return Row{Commands: commands, Result: [...]string{"a", "a", "2", "ClusterIP", reason, "-"}}
 	}
 	recorded := Parse(Table{row("publish", "Synced"), row("publish undo", "Synced"), row("scale-0", "Synced")}.String())
 	now := Table{row("publish", "Synced"), row("scale-0", "FieldConflict")}
 	want := []string{
-		"scale-0\n  recorded: a | a | 2 | ClusterIP | Synced\n  now:      a | a | 2 | ClusterIP | FieldConflict",
-		"publish undo\n  recorded: a | a | 2 | ClusterIP | Synced\n  now:      no row",
+		"scale-0\n  recorded: a | a | 2 | ClusterIP | Synced | -\n  now:      a | a | 2 | ClusterIP | FieldConflict | -",
+		"publish undo\n  recorded: a | a | 2 | ClusterIP | Synced | -\n  now:      no row",
 	}
 	if diff := cmp.Diff(want, now.Differences(recorded)); diff != "" {
 		t.Errorf("the differences are wrong (-want +got):\n%s", diff)
+	}
+}
+
+func TestFileOfATableBeginsWithTheShortSequences(t *testing.T) {
+	var got []string
+	for _, row := range Parse(Table{{Commands: "undo"}, {Commands: "undo revert"}, {Commands: "commit"}}.String()) {
+		got = append(got, row.Commands)
+	}
+	if diff := cmp.Diff([]string{"undo", "commit", "undo revert"}, got); diff != "" {
+		t.Errorf("the order is wrong (-want +got):\n%s", diff)
+	}
+}
+
+func TestGuideShowsEachScenarioWithItsRecordedRow(t *testing.T) {
+	guide, err := os.ReadFile("../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	squeezed := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	for _, scenario := range Scenarios {
+		table, err := Recorded("../../..", scenario.Policy)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := "# " + scenario.Title + "\n" + table.Find(scenario.Commands).String()
+		if !strings.Contains(squeezed(string(guide)), squeezed(want)) {
+			t.Errorf("test/README.md lacks these lines:\n%s", want)
+		}
 	}
 }

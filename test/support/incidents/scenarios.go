@@ -1,0 +1,38 @@
+package incidents
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// Scenario is a row that CI replays on a real cluster, and that test/README.md shows under its title.
+type Scenario struct {
+	Title    string
+	Policy   v1alpha1.ConflictPolicy
+	Commands string
+}
+
+// Scenarios lists the named rows, in the order of test/README.md.
+var Scenarios = []Scenario{
+	{"A hotfix blocks the next release", v1alpha1.ConflictAbort, "set-image release-image"},
+	{"A committed hotfix ends, and the next release goes out", v1alpha1.ConflictAbort, "set-image commit release-image"},
+	{"An undone variable stays out", v1alpha1.ConflictAbort, "release-env undo"},
+	{"A load balancer waits behind the undo of an image", v1alpha1.ConflictAbort, "release-image undo publish"},
+	{"A stopped service starts only its new release", v1alpha1.ConflictAbort, "scale-0 release-image scale-2"},
+	{"Under Yield, a release goes out beside the hotfix", v1alpha1.ConflictYield, "set-image release-env"},
+}
+
+// Recorded returns the rows of all recorded tables for a policy. root is the directory of the module.
+func Recorded(root string, policy v1alpha1.ConflictPolicy) (table Table, _ error) {
+	for _, suffix := range []string{".txt", "-four-steps.txt"} {
+		content, err := os.ReadFile(filepath.Join(root, "controllers/application/testdata/incidents", strings.ToLower(string(policy))+suffix))
+		if err != nil {
+			return nil, err
+		}
+		table = append(table, Parse(string(content))...)
+	}
+	return table, nil
+}
