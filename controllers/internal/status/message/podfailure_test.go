@@ -48,7 +48,7 @@ func TestStoredMessageShowsWhetherTheReleaseIsAtFault(t *testing.T) {
 			{Kind: "Deployment", Name: "web", Outcome: outcome.Unchanged, Live: fixture.Deployment(fixture.Counts(3, 3, 2))},
 		}
 		verdicts := verdict.Decide(app, false, children)
-		ready := Compose(app, &verdicts, "", cause, children).Ready
+		ready := Compose(app, &verdicts, Causes{PodFailure: cause}, children).Ready
 		stored := &v1alpha1.ApplicationStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ConditionReady, Message: ready}}}
 		if got := HasFailingContainers(stored); got != c.want {
 			t.Errorf("%s: HasFailingContainers is %t for %q, want %t", c.name, got, ready, c.want)
