@@ -15,6 +15,8 @@ const restOfURL = `(?:[^\s"\\]|\\[^"])*[^\s"'\\:,.)]`
 var (
 	// anyURL matches a URL. The error of Go's HTTP client quotes the target of a redirect as it was sent, so that can be relative.
 	anyURL = regexp.MustCompile(`Get "(?:[^"\\]|\\.)*|\w+://` + restOfURL)
+	// endOfURL matches the beginning of a text that continues a URL.
+	endOfURL = regexp.MustCompile(`^` + restOfURL)
 
 	userOfURL  = regexp.MustCompile(`(https?://)[^\s"/]*@`)
 	queryOfURL = regexp.MustCompile(`(https?://[^\s"?#]*[?#])` + restOfURL)
@@ -24,6 +26,24 @@ var (
 func withoutCredentials(message string) string {
 	message = userOfURL.ReplaceAllString(message, "${1}"+Hidden+"@")
 	return queryOfURL.ReplaceAllString(message, "${1}"+Hidden)
+}
+
+// withoutValuesAroundURLs hides the pod's values that have a URL and other text, such as a command line. If the message continues
+// the URL after the value, that part goes too.
+func (p *Pod) withoutValuesAroundURLs(message string) string {
+	values := p.values()
+	values.secrets = slices.DeleteFunc(slices.Clone(values.secrets), func(value string) bool {
+		address := anyURL.FindString(value)
+		return address == "" || address == value
+	})
+	for _, value := range values.secrets {
+		parts := strings.Split(message, value)
+		for n := 1; n < len(parts); n++ {
+			parts[n] = endOfURL.ReplaceAllString(parts[n], "")
+		}
+		message = strings.Join(parts, Hidden)
+	}
+	return values.withoutCutValues(message, p.onlyKnownPhrases)
 }
 
 // withoutForeignPaths reduces each URL to its host and a probe's own path. The user's program chooses the target of a redirect.
