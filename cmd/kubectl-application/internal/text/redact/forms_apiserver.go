@@ -80,7 +80,6 @@ var knownErrors = []string{
 	`error looking up service account `,
 	`no PriorityClass with name `,
 	`pod rejected: RuntimeClass `,
-	`audience <quoted> not found in pod spec volume`,
 
 	// k8s.io/pod-security-admission
 	`violates PodSecurity "`,
