@@ -45,7 +45,7 @@ var _ = Describe("The log of a job", withControllers, func() {
 		releaseWorkingRevision(ctx, withTokens("a:1", "first"))
 		applySpec(ctx, withTokens(unpullableImage, "second"))
 		log := expectHidden(ctx, 1, "wait web --rollback-on-failure --stable-for=0")
-		Expect(log).To(And(ContainSubstring(".spec.args: *** -> ***"), ContainSubstring(unpullableImage), ContainSubstring("was rolled back")))
+		Expect(log).To(And(ContainSubstring(".spec.args: *** -> *** (differs)"), ContainSubstring(unpullableImage), ContainSubstring("was rolled back")))
 
 		releaseWorkingRevision(ctx, withTokens("a:3", "third"))
 		By("showing the values to a person, or on request")

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 )
@@ -54,6 +56,45 @@ func TestTableShowsTheDifferenceOfTwoValues(t *testing.T) {
 				t.Errorf("the LIVE cell %q lacks %q", live, c.live)
 			}
 		})
+	}
+}
+
+func TestRedactedValuesOfAConflictStillDiffer(t *testing.T) {
+	probePath := fieldpath.MakePathOrDie("readinessProbe", "httpGet", "path")
+	args := fieldpath.MakePathOrDie("args")
+	for _, c := range []struct {
+		name         string
+		conflict     conflicts.Conflict
+		wanted, live string
+	}{
+		{
+			name:     "a probe's query",
+			conflict: conflicts.Conflict{Path: probePath, Desired: "/up?key=new", Live: "/up?key=old"},
+			wanted:   "/up?*** (differs)", live: "/up?***",
+		},
+		{
+			name:     "a probe's path and query",
+			conflict: conflicts.Conflict{Path: probePath, Desired: "/ready?key=new", Live: "/up?key=old"},
+			wanted:   "/ready?***", live: "/up?***",
+		},
+		{
+			name:     "arguments",
+			conflict: conflicts.Conflict{Path: args, Desired: []any{"new"}, Live: []any{"old"}},
+			wanted:   "*** (differs)", live: "***",
+		},
+		{
+			name:     "two spellings of one value",
+			conflict: conflicts.Conflict{Path: args, Desired: []any{int64(1)}, Live: []any{"1"}, SameValue: true},
+			wanted:   "***", live: "***",
+		},
+	} {
+		// A prompt can redact a conflict again.
+		for round := 1; round <= 2; round++ {
+			c.conflict.Redact()
+			if wanted, live := WholeValues(&c.conflict); wanted != c.wanted || live != c.live {
+				t.Errorf("%s, round %d: got %q and %q, want %q and %q", c.name, round, wanted, live, c.wanted, c.live)
+			}
+		}
 	}
 }
 

@@ -82,8 +82,7 @@ func (e *HotfixError) Error() string {
 	fmt.Fprintf(&b, "cannot roll back Application %s: revision %d %s:\n", name, p.number, cause)
 	for _, conflict := range e.conflicts {
 		path := conflict.Conflicts[0].Path
-		running := redact.Text(e.Redact, path, p.child.LiveAt(path), "none")
-		wanted := redact.Text(e.Redact, path, p.child.DesiredAt(path), "none")
+		running, wanted := redact.Texts(e.Redact, path, p.child.LiveAt(path), p.child.DesiredAt(path), "none")
 		fmt.Fprintf(&b, "  %s is %s, owned by %s; the spec has %s\n", printable.Text(conflict.Field), running, words.Owners(conflict.FieldConflict), wanted)
 	}
 
