@@ -2,6 +2,7 @@ package operatorapply
 
 import (
 	"fmt"
+	"maps"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -9,6 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/ssa/serverdefault"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/content"
 )
 
 // IfForbidden chooses what a prediction does if the user lacks the permission for the dry run of a child.
@@ -43,8 +45,7 @@ func (o *Outcome) ComparableBefore() *unstructured.Unstructured {
 	}
 	live := serverdefault.Object{Kind: o.Before.GroupVersionKind().GroupKind(), ValueAt: ownership.ValuesIn(o.Before.Object)}
 	inAfter := ownership.ValuesIn(o.After.Object)
-	before := o.Before.DeepCopy()
-	removeFields(before.Object["spec"], fieldpath.MakePathOrDie("spec"), func(path fieldpath.Path) bool {
+	isFilledInAgain := func(path fieldpath.Path) bool {
 		if inAfter(path) != nil {
 			return false
 		}
@@ -52,31 +53,23 @@ func (o *Outcome) ComparableBefore() *unstructured.Unstructured {
 			return *path[len(path)-1].FieldName == "resources" && live.HasDefault(path)
 		}
 		return live.HasDefault(path) || isAllocatedField(o.Before, path)
+	}
+
+	// Remove those fields, and each struct that they leave empty.
+	before := o.Before.DeepCopy()
+	content.Replace(before.Object["spec"], fieldpath.MakePathOrDie("spec"), func(at fieldpath.Path, value any) any {
+		fields, _ := value.(map[string]any)
+		maps.DeleteFunc(fields, func(name string, field any) bool {
+			path := append(at.Copy(), fieldpath.FieldNameElement(name))
+			isEmptied := isEmptyStruct(field) && !isEmptyStruct(live.ValueAt(path))
+			return isEmptied || isFilledInAgain(path)
+		})
+		return value
 	})
 	return before
 }
 
-// removeFields removes the matching fields, and each struct that they leave empty. It selects a list item by its name, if it has one.
-func removeFields(content any, at fieldpath.Path, matches func(fieldpath.Path) bool) (isEmptied bool) {
-	switch content := content.(type) {
-	case map[string]any:
-		hadFields := len(content) > 0
-		for name, value := range content {
-			path := append(at.Copy(), fieldpath.FieldNameElement(name))
-			if matches(path) || removeFields(value, path, matches) {
-				delete(content, name)
-			}
-		}
-		return hadFields && len(content) == 0
-	case []any:
-		for n, item := range content {
-			element := fieldpath.IndexElement(n)
-			fields, _ := item.(map[string]any)
-			if name, isNamed := fields["name"].(string); isNamed {
-				element = fieldpath.KeyElementByFields("name", name)
-			}
-			removeFields(item, append(at.Copy(), element), matches)
-		}
-	}
-	return false
+func isEmptyStruct(value any) bool {
+	fields, isStruct := value.(map[string]any)
+	return isStruct && len(fields) == 0
 }
