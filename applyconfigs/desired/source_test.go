@@ -180,7 +180,7 @@ func TestMaximalApplicationFixtureSetsEverySpecField(t *testing.T) {
 	spec := reflect.ValueOf(app.Spec)
 	for i := range spec.NumField() {
 		switch name := spec.Type().Field(i).Name; name {
-		case "ConflictPolicy", "DeletionPolicy", "HotfixPolicy", "Paused": // no field of a child comes from these
+		case "ConflictPolicy", "DeletionPolicy", "HotfixPolicy", "Paused", "ReplacesHotfix": // no field of a child comes from these
 		case "ServiceName", "Autoscaling", "DisruptionBudget", "Route": // TestFieldsOfOptionalChildrenMapToSpecFields covers the optional children
 		default:
 			if spec.Field(i).IsZero() {

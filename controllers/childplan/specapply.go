@@ -40,6 +40,7 @@ func (d Decider) Decide(intent *ownership.Intent) (*Action, error) {
 	input := d.Input
 	input.Intent = intent
 	input.Live = d.Assumed()
+	input.stored = d.Live
 	action, err := Decide(input)
 	if err != nil || action.Apply == nil {
 		return action, err

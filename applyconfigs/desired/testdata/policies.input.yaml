@@ -8,4 +8,5 @@ spec:
   image: registry.example/web:1.4
   conflictPolicy: Yield
   hotfixPolicy: Absorb
+  replacesHotfix: 2027-01-09T03:12:45Z
   deletionPolicy: Orphan

@@ -1,4 +1,4 @@
-// Package hotfix says when a hotfix ends ([PolicyOf], [Protected]). It also finds the effects of a hotfix that no conflict shows: the
+// Package hotfix says when a hotfix ends ([PolicyOf], [Protected], [IsNamed]). It also finds the effects of a hotfix that no conflict shows: the
 // fields that it has added ([Added]), and those that it has removed or holds back ([HeldBack]). The package is pure.
 package hotfix
 

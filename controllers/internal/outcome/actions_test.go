@@ -18,7 +18,8 @@ func TestConditionReasonsAreComplete(t *testing.T) {
 		t.Fatalf("only %v", reasons)
 	}
 	ofEvents := []string{v1alpha1.ReasonChildrenLost, v1alpha1.ReasonDefinitionOutdated, v1alpha1.ReasonApplyWarning,
-		v1alpha1.ReasonRestored, v1alpha1.ReasonFieldsRetained, v1alpha1.ReasonFieldsRemoved, v1alpha1.ReasonClaimDropped, v1alpha1.ReasonPodsFailing}
+		v1alpha1.ReasonRestored, v1alpha1.ReasonFieldsRetained, v1alpha1.ReasonFieldsRemoved, v1alpha1.ReasonClaimDropped,
+		v1alpha1.ReasonHotfixReplaced, v1alpha1.ReasonPodsFailing}
 	for _, reason := range reasons {
 		if !slices.Contains(ConditionReasons, reason) && !slices.Contains(ofEvents, reason) {
 			t.Errorf("%s is not in ConditionReasons", reason)

@@ -135,6 +135,23 @@ func TestOperatorAbsorbsASharedFieldOnlyIfTheSpecAsksForIt(t *testing.T) {
 	f.wantDeployment(3, "web:1")
 }
 
+func TestOperatorReplacesOnlyTheHotfixThatTheSpecNames(t *testing.T) {
+	f := newFixture(t)
+	f.patch("kubectl-patch", f.deployment, `{"spec": {"template": {"spec": {"containers": [{"name": "app", "image": "web:hotfix"}]}}}}`)
+	f.waitForSynced(v1alpha1.ReasonFieldConflict)
+	hotfix := slices.IndexFunc(f.deployment.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == "kubectl-patch" })
+	at := f.deployment.ManagedFields[hotfix].Time.UTC()
+
+	// Any other time has no effect, not even a later one.
+	f.patch("user", f.app, `{"spec": {"image": "web:2", "replacesHotfix": "`+at.Add(time.Second).Format(time.RFC3339)+`"}}`)
+	f.waitForSynced(v1alpha1.ReasonFieldConflict)
+	f.wantDeployment(2, "web:hotfix")
+
+	f.patch("user", f.app, `{"spec": {"replacesHotfix": "`+at.Format(time.RFC3339)+`"}}`)
+	f.waitForSynced(v1alpha1.ReasonSynced)
+	f.wantDeployment(2, "web:2")
+}
+
 // fixture is an Application and its Deployment, in a namespace of their own.
 type fixture struct {
 	t          *testing.T

@@ -63,6 +63,16 @@ func Dropped(result *outcome.Result) (fields []string, message string) {
 		"their one-time field managers: %s", verb, result.Describe(), listOwned(owners))
 }
 
+// Replaced returns the fields of a hotfix that spec.replacesHotfix has ended, and a message that names them with their managers.
+func Replaced(result *outcome.Result) (fields []string, message string) {
+	if len(result.Replaced) == 0 {
+		return nil, ""
+	}
+	owners := ownersByField(result.Replaced)
+	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("spec.replacesHotfix has ended a hotfix of %s, so these fields now follow the spec: %s",
+		result.Describe(), listOwned(owners))
+}
+
 // ownersByField returns the quoted names of the managers for each field of some entries.
 func ownersByField(entries managedfields.Entries) map[string][]string {
 	owners := map[string][]string{}

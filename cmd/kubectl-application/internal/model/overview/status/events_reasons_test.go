@@ -12,6 +12,7 @@ func TestEachReasonIsKnownToAnnounceAStateOrNot(t *testing.T) {
 	others := []string{
 		// These Events report something that has happened.
 		v1alpha1.ReasonApplyWarning, v1alpha1.ReasonChildrenLost, v1alpha1.ReasonClaimDropped, v1alpha1.ReasonFieldsRemoved,
+		v1alpha1.ReasonHotfixReplaced,
 		v1alpha1.ReasonFieldsRetained, v1alpha1.ReasonRestored,
 		// Only an Event can show this state.
 		v1alpha1.ReasonDefinitionOutdated,
