@@ -6,6 +6,7 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
@@ -118,8 +119,11 @@ func wantedChildren(s *snapshot.State, found []Conflict) (wanted []hotfix.Child)
 		}
 		c := hotfix.Child{Row: child.Object.Row(), Live: children.AsObject(child.Live), Desired: child.Intent}
 		for i := range found {
-			if found[i].Object == child.Object {
-				c.Conflicts = append(c.Conflicts, ownership.Conflict{Path: found[i].Path})
+			if found[i].Object != child.Object {
+				continue
+			}
+			for _, owner := range found[i].Owners {
+				c.Conflicts = append(c.Conflicts, ownership.NewConflict(found[i].Path, managedfields.Entry{Manager: owner.Identity()}))
 			}
 		}
 		wanted = append(wanted, c)
