@@ -39,6 +39,8 @@ type incidentCluster struct {
 	// templates has the template of each ReplicaSet, the current one last. revision is the number of that one.
 	templates []corev1.PodTemplateSpec
 	revision  int
+	// commands counts the commands of the current incident.
+	commands int
 }
 
 func newIncidentCluster(t *testing.T) *incidentCluster {
@@ -64,7 +66,7 @@ func (c *incidentCluster) play(incident incidents.Incident) {
 	clear(c.s.cached)
 	clear(c.s.stored)
 	c.s.store(fixture.App())
-	c.templates, c.revision = nil, 0
+	c.templates, c.revision, c.commands = nil, 0, 0
 	c.r.memories.forget(fixture.WebKey)
 	c.r.Reporter.Recorder = &fixture.Recorder{T: c.T}
 
@@ -121,6 +123,7 @@ var fileOwner = metav1.ManagedFieldsEntry{
 
 // send does what kubectl and the API server do for a request.
 func (c *incidentCluster) send(request incidents.Request) {
+	c.commands++
 	if request.File != nil {
 		app := c.app().DeepCopy()
 		app.Spec = *request.File.DeepCopy()
@@ -145,7 +148,23 @@ func (c *incidentCluster) send(request incidents.Request) {
 	}
 	updated, err := c.managers["Deployment"].Update(c.deployment(), edited, manager)
 	c.must(err)
-	c.store(updated.(client.Object))
+	c.store(c.withSimulatedTimes(updated.(client.Object)))
+}
+
+// withSimulatedTimes gives the entries that an update has renewed a time that depends only on the command's position.
+// So no two commands share a second, and a printed line still fits when its incident is played again.
+func (c *incidentCluster) withSimulatedTimes(updated client.Object) client.Object {
+	entries := updated.GetManagedFields()
+	for i := range entries {
+		isUnchanged := func(old metav1.ManagedFieldsEntry) bool {
+			return old.Manager == entries[i].Manager && old.Time.Equal(entries[i].Time)
+		}
+		if !slices.ContainsFunc(c.deployment().ManagedFields, isUnchanged) {
+			entries[i].Time = &metav1.Time{Time: fixture.Start.Truncate(time.Second).Add(time.Duration(c.commands) * time.Minute)}
+		}
+	}
+	updated.SetManagedFields(entries)
+	return updated
 }
 
 // scale goes through the scale subresource, which records no owner for a zero, or for a count that had none.
@@ -184,21 +203,26 @@ func (c *incidentCluster) serveApply(_ context.Context, _ client.WithWatch, conf
 	return json.Unmarshal(c.respond(merged.(client.Object), as.DryRun), config)
 }
 
-// servePatch serves the patch of managedFields that ends a claim.
+// servePatch serves the patch of managedFields that ends a claim. It accepts the dry run of any other patch.
 func (c *incidentCluster) servePatch(_ context.Context, _ client.WithWatch, object client.Object, patch client.Patch, options ...client.PatchOption) error {
 	data, err := patch.Data(object)
 	c.must(err)
 	var operations []struct {
+		Path  string          `json:"path"`
 		Value json.RawMessage `json:"value"`
 	}
 	c.must(json.Unmarshal(data, &operations))
+	dryRun := new(client.PatchOptions).ApplyOptions(options).DryRun
+	if operations[0].Path != "/metadata/managedFields" && len(dryRun) > 0 {
+		return nil
+	}
 	var entries []metav1.ManagedFieldsEntry
 	c.must(json.Unmarshal(operations[0].Value, &entries))
 
 	patched := c.s.stored[kindOf(object)].DeepCopyObject().(client.Object)
 	patched.SetManagedFields(entries)
 	reflect.ValueOf(object).Elem().SetZero()
-	return json.Unmarshal(c.respond(patched, new(client.PatchOptions).ApplyOptions(options).DryRun), object)
+	return json.Unmarshal(c.respond(patched, dryRun), object)
 }
 
 func (c *incidentCluster) respond(object client.Object, dryRun []string) []byte {

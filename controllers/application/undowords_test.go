@@ -27,9 +27,10 @@ func TestAdviceToRevertWarnsOnlyOfALoadBalancerThatWaits(t *testing.T) {
 		commands []incidents.Command
 		want     bool
 	}{
-		"it waits behind the undo": {commands: []incidents.Command{incidents.ReleaseImage, incidents.Undo, incidents.Publish}, want: true},
-		"it exists already":        {commands: []incidents.Command{incidents.Publish, incidents.ReleaseImage, incidents.Undo}},
-		"there is none":            {commands: []incidents.Command{incidents.ReleaseImage, incidents.Undo}},
+		"it waits behind the undo":           {commands: []incidents.Command{incidents.ReleaseImage, incidents.Undo, incidents.Publish}, want: true},
+		"it waits behind an undone variable": {commands: []incidents.Command{incidents.ReleaseEnv, incidents.Undo, incidents.Publish}, want: true},
+		"it exists already":                  {commands: []incidents.Command{incidents.Publish, incidents.ReleaseImage, incidents.Undo}},
+		"there is none":                      {commands: []incidents.Command{incidents.ReleaseImage, incidents.Undo}},
 	} {
 		if got := playCommands(t, row.commands...).state().Message; strings.Contains(got, caution) != row.want {
 			t.Errorf("%s: got %q, want the caution to be present: %t", name, got, row.want)

@@ -68,7 +68,13 @@ var _ = Describe("The table of incidents shows the results of a real cluster:", 
 func expectRecordedResults(ctx context.Context, rows ...*replayedRow) {
 	GinkgoHelper()
 	awaitOperator := newBarrier(ctx)
+	needsTimes := slices.ContainsFunc(rows, func(row *replayedRow) bool {
+		return strings.Contains(row.recorded.Commands, string(incidents.ReleaseFix))
+	})
 	for playing := rows; len(playing) > 0; {
+		if needsTimes {
+			awaitNextSecond(ctx)
+		}
 		for _, row := range playing {
 			row.send(ctx)
 		}

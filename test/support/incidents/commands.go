@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
@@ -19,6 +21,7 @@ type Command string
 const (
 	ReleaseEnv   Command = "release-env"   // adds a variable, such as R1
 	ReleaseImage Command = "release-image" // sets an image, such as web:1
+	ReleaseFix   Command = "release-fix"   // sets an image, and the line replacesHotfix that the message prints
 	Publish      Command = "publish"       // sets expose: LoadBalancer
 	Revert       Command = "revert"        // applies the previous file
 	ReleaseAgain Command = "release-again" // applies the file that the last revert has removed
@@ -33,7 +36,7 @@ const (
 )
 
 // Commands lists all commands, in the order of the table.
-var Commands = []Command{ReleaseEnv, ReleaseImage, Publish, Revert, ReleaseAgain, Commit, SetEnv, SetImage, Undo, Scale0, Scale2, Scale5}
+var Commands = []Command{ReleaseEnv, ReleaseImage, Publish, Revert, ReleaseAgain, Commit, SetEnv, SetImage, Undo, Scale0, Scale2, Scale5, ReleaseFix}
 
 var counts = map[Command]int32{Scale0: 0, Scale2: 2, Scale5: 5}
 
@@ -67,6 +70,8 @@ type Step struct {
 	Request Request
 	// File has the pods of the deployed file.
 	File Pods
+	// Line is the value of replacesHotfix in that file, or nil.
+	Line *metav1.Time
 	// Sent is the cluster before the operator has reacted to the command, and Result is the cluster at rest.
 	Sent, Result State
 }
@@ -95,6 +100,9 @@ func (i Incident) Then(command Command) (Incident, bool) {
 	case ReleaseImage:
 		file.Image = "web:" + position
 		return i.release(command, file), true
+	case ReleaseFix:
+		file.Image, file.ReplacesHotfix = "web:"+position, PrintedTime(now.Message)
+		return i.release(command, file), file.ReplacesHotfix != nil
 	case Publish:
 		isPrivate := file.Expose == v1alpha1.ExposeClusterIP
 		file.Expose = v1alpha1.ExposeLoadBalancer
@@ -140,6 +148,6 @@ func (i Incident) with(command Command, request Request) Incident {
 	for _, variable := range file.Env {
 		pods.Variables = append(pods.Variables, variable.Name)
 	}
-	i.Steps = append(slices.Clip(i.Steps), Step{Command: command, Request: request, File: pods})
+	i.Steps = append(slices.Clip(i.Steps), Step{Command: command, Request: request, File: pods, Line: file.ReplacesHotfix})
 	return i
 }

@@ -23,13 +23,19 @@ func TestEachPromiseNoticesItsFault(t *testing.T) {
 		s.Message = "The last release is undone"
 		return s
 	}
+	printsLine := fixed
+	printsLine.Message = "set replacesHotfix: 2027-01-09T03:12:45Z in the spec"
+	released, fixedAgain := state("web:2", 2), state("web:fix3", 2)
 	type step struct {
 		command      Command
 		sent, result State
 	}
 
 	for want, steps := range map[string][]step{
-		"no value of a hotfix is lost":            {{SetImage, fixed, first}},
+		"no value of a hotfix is lost":                           {{SetImage, fixed, first}},
+		"after a release with the line, the pods are the file's": {{SetImage, fixed, printsLine}, {ReleaseFix, fixed, fixed}},
+		"a line that stays in the file discards no later hotfix": {{SetImage, fixed, printsLine}, {ReleaseFix, fixed, released}, {SetImage, fixedAgain, released}},
+
 		"a scale stays":                           {{Scale0, stopped, first}},
 		"an undo stays":                           {{ReleaseEnv, first, added}, {Undo, first, calledUndo(added)}},
 		"no hotfix is called an undo":             {{SetImage, fixed, calledUndo(fixed)}},

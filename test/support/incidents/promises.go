@@ -26,6 +26,10 @@ type Exception struct {
 // Promises lists the guarantees that each row must keep.
 var Promises = []Promise{
 	{Name: "no value of a hotfix is lost", IsBroken: Incident.losesHotfix},
+	{Name: "after a release with the line, the pods are the file's", IsBroken: Incident.withholdsFix, Exceptions: []Exception{
+		{"a conflict on the count still holds the release back", Incident.isBlockedByCount},
+	}},
+	{Name: "a line that stays in the file discards no later hotfix", IsBroken: Incident.losesLaterHotfix},
 	{Name: "a scale stays", IsBroken: Incident.losesCount},
 	{Name: "an undo stays", IsBroken: Incident.reversesUndo, Exceptions: []Exception{
 		{"the undo has ended a conflict, behind which a later release was waiting", Incident.undoEndsWait},
@@ -57,10 +61,27 @@ func (i Incident) Broken() (names []string) {
 	return names
 }
 
-// losesHotfix reports whether the operator has removed an image or a variable of kubectl set, which no file has had since.
-func (i Incident) losesHotfix() bool {
+// losesHotfix reports whether a file without the line has discarded a hotfix.
+func (i Incident) losesHotfix() bool { return i.Last().Line == nil && i.losesHotfixAfter(0) }
+
+// losesLaterHotfix reports whether a file with the line has discarded a hotfix that came after the line was read.
+func (i Incident) losesLaterHotfix() bool {
+	line := i.Last().Line
+	return line != nil && i.losesHotfixAfter(slices.IndexFunc(i.Steps, func(s Step) bool { return line.Equal(s.Line) }))
+}
+
+func (i Incident) withholdsFix() bool {
+	return i.Last().Command == ReleaseFix && !i.Last().Result.Pods.Equal(i.Last().File)
+}
+
+func (i Incident) isBlockedByCount() bool { return !i.yields() && i.Last().Result.Count != 2 }
+
+// losesHotfixAfter reports whether the operator has removed an image or a variable of kubectl set, which no file has had since.
+// It ignores the hotfixes up to a step.
+func (i Incident) losesHotfixAfter(ignored int) bool {
 	sent, result := i.Last().Sent.Pods, i.Last().Result.Pods
-	for n, step := range i.Steps {
+	for n := ignored + 1; n < len(i.Steps); n++ {
+		step := i.Steps[n]
 		image, variable := step.Request.Image, step.Request.Variable
 		isInFile := func(s Step) bool { return s.File.Image == image || slices.Contains(s.File.Variables, variable) }
 		isImageLost := sent.Image == image && result.Image != image
@@ -196,7 +217,7 @@ func (i Incident) undoEndsWait() bool {
 }
 
 func (i Incident) hasHotfixedImage() bool {
-	image := i.Last().Result.Pods.Image
+	image := i.Last().Sent.Pods.Image
 	return image != i.Last().File.Image && slices.ContainsFunc(i.Steps, func(s Step) bool { return s.Request.Image == image })
 }
 

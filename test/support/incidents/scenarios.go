@@ -19,6 +19,8 @@ type Scenario struct {
 var Scenarios = []Scenario{
 	{"A hotfix blocks the next release", v1alpha1.ConflictAbort, "set-image release-image"},
 	{"A committed hotfix ends, and the next release goes out", v1alpha1.ConflictAbort, "set-image commit release-image"},
+	{"One release replaces an undo with a fix", v1alpha1.ConflictAbort, "release-image undo release-fix"},
+	{"The line stays in the file, and the next hotfix is protected", v1alpha1.ConflictAbort, "set-image release-fix set-image"},
 	{"An undone variable stays out", v1alpha1.ConflictAbort, "release-env undo"},
 	{"A load balancer waits behind the undo of an image", v1alpha1.ConflictAbort, "release-image undo publish"},
 	{"A stopped service starts only its new release", v1alpha1.ConflictAbort, "scale-0 release-image scale-2"},

@@ -1,12 +1,15 @@
 package incidents
 
 import (
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
@@ -32,6 +35,21 @@ func StateOf(app *v1alpha1.Application, deployment *appsv1.Deployment, service *
 		state.Reason, state.Message = synced.Reason, synced.Message
 	}
 	return state
+}
+
+var printedLine = regexp.MustCompile(`replacesHotfix: (\S+Z)`)
+
+// PrintedTime returns the value of the line replacesHotfix in a message, or nil.
+func PrintedTime(message string) *metav1.Time {
+	line := printedLine.FindStringSubmatch(message)
+	if line == nil {
+		return nil
+	}
+	printed, err := time.Parse(time.RFC3339, line[1])
+	if err != nil {
+		return nil
+	}
+	return &metav1.Time{Time: printed}
 }
 
 // Pods has the image and the names of the variables of a pod template.
