@@ -76,7 +76,7 @@ func (u *kubectlUser) awaitConflicts(ctx context.Context, count int) []string {
 	if app.Spec.HotfixPolicy == v1alpha1.HotfixAbsorb {
 		u.Expect(app.Status.Message).NotTo(ContainSubstring("Absorb"), "the spec has the policy already")
 	} else {
-		u.Expect(app.Status.Message).To(ContainSubstring("Absorb"), "the spec lacks the policy")
+		u.Expect(app.Status.Message).To(MatchRegexp("Absorb|replacesHotfix"), "the spec lacks the policy")
 	}
 	return strings.Split(u.run(ctx, u.listConflicts), "\n")
 }

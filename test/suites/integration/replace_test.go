@@ -67,7 +67,7 @@ var _ = Describe("spec.replacesHotfix", func() {
 	},
 		Entry("another value of the same field", "kubectl-set", "set", "image", "deployment/web", "app=a:hotter"),
 		Entry("an added field of the same manager", "kubectl-set", "set", "env", "deployment/web", "ADDED=x"),
-		Entry("a hotfix of another manager", "kubectl-patch", "patch", "deployment/web", "--patch={spec: {template: {spec: {hostname: hot}}}}"),
+		Entry("a hotfix of another manager", "kubectl-patch", "patch", "deployment/web", "--patch=spec: {template: {spec: {hostname: hot}}}"),
 	)
 
 	DescribeTable("keeps its effect after", func(ctx SpecContext, command ...string) {
@@ -98,7 +98,7 @@ var _ = Describe("spec.replacesHotfix", func() {
 			return probe.Spec.Template.Spec.Containers, err
 		}).Should(HaveLen(2))
 		kubectl(ctx, "create", "deployment", web, "--image=app:1")
-		kubectl(ctx, "patch", "deployment/web", "--patch={spec: {template: {spec: {tolerations: [{key: old, operator: Exists}]}}}}")
+		kubectl(ctx, "patch", "deployment/web", "--patch=spec: {template: {spec: {tolerations: [{key: old, operator: Exists}]}}}")
 		kubectlInNextSecond(ctx, "annotate", "deployment/web", v1alpha1.AnnotationAdopt+"="+web)
 		const selector = "selector: {matchLabels: {app: web}}, "
 		given(ctx, "{"+selector+"image: 'app:1'}")
@@ -121,10 +121,13 @@ var _ = Describe("spec.replacesHotfix", func() {
 
 	It("replaces the hotfix of a mirrored image in one rollout", func(ctx SpecContext) {
 		pinImages(ctx)
-		line := givenHotfix(ctx)
+		write(ctx, first)
+		Eventually(ctx, deployment).ShouldNot(BeNil())
+		kubectl(ctx, "set", "image", "deployment/web", "app=a:hot")
 		before := mustGet(ctx, deployment).Generation
-		given(ctx, fixWith(line))
-		Expect(liveImage(ctx)).To(HavePrefix("a:2@"))
+		write(ctx, fixWith(lineOf(ctx, "kubectl-set")))
+		Eventually(ctx, liveImage).Should(HavePrefix("a:2@"))
+		waitForQuiet()
 		Expect(mustGet(ctx, deployment).Generation).To(Equal(before + 1))
 	})
 

@@ -121,7 +121,7 @@ var _ = Describe("The advice of the gate", withControllers, func() {
 
 		message, _ := job.expectAdvice(ctx, "args: [--require-login], expose: NodePort")
 		Expect(message).To(And(ContainSubstring("without --redact"), Not(ContainSubstring("s3cr3t"))))
-		Expect(message).To(ContainSubstring("Leave the new settings of Service web out of that file"))
+		Expect(message).To(ContainSubstring("Leave the new settings of Service web out of a file with the live values"))
 		job.expectRelease(ctx, "args: [--key=s3cr3t], expose: ClusterIP")
 		job.expectRelease(ctx, "args: [--require-login], expose: NodePort")
 		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeNodePort))

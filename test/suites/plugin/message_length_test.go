@@ -48,20 +48,21 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 	const (
 		undo   = "rollout undo NAME"
 		remedy = "To end the conflict, choose a value that works. Put it into both the Deployment and the Application's manifest or Helm values"
+		onPods = "To keep a value, put it into the manifest. To discard the hotfix, set replacesHotfix"
 		absorb = "hotfixPolicy: Absorb"
 		share  = "hotfixPolicy: Share" // its messages are the longest
 	)
-	afterUndo := []string{"First revert", absorb, "release your fix", "release is good"}
+	afterUndo := []string{"To release a fix, set replacesHotfix", "Without a fix, revert"}
 	hotfixes := []typicalHotfix{
 		{name: "a scale", command: "scale NAME --replicas=5", more: share, want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
 		{name: "a scale without a policy", command: "scale NAME --replicas=5", want: []string{"which is 5", remedy}},
-		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", more: share, want: []string{"api:2.1.1", "api:2.1.0", remedy, absorb}},
+		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", more: share, want: []string{"api:2.1.1", "api:2.1.0", onPods}},
 		{name: "a scale to zero", command: "scale NAME --replicas=0", more: share, want: []string{"starts registry.example/shop/api:2.1.0", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
-		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", more: share, want: []string{"env LOG_LEVEL", "env SKIP_AUTH", remedy, absorb}},
-		{name: "a failing image", command: "set image NAME app=" + unpullableImage, more: share, want: []string{"which is", "cannot pull", remedy, absorb}},
+		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", more: share, want: []string{"env LOG_LEVEL", "env SKIP_AUTH", onPods, "env SKIP_AUTH"}},
+		{name: "a failing image", command: "set image NAME app=" + unpullableImage, more: share, want: []string{"which is", "cannot pull", onPods}},
 		{name: "an undo", command: undo, more: share, want: afterUndo},
 		{name: "an undo of three fields", command: undo, changesMore: true, more: share, want: slices.Concat([]string{"image and 2 more"}, afterUndo)},
-		{name: "an undo under Argo CD", command: undo, manager: "argocd-controller", more: share, want: []string{"First revert", "in Git", absorb}},
+		{name: "an undo under Argo CD", command: undo, manager: "argocd-controller", more: share, want: slices.Concat(afterUndo, []string{"in Git"})},
 	}
 	appOf := func(n int) string { return fmt.Sprint("web", n) }
 	for _, isSecond := range []bool{false, true} {
@@ -78,7 +79,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 	for n, h := range hotfixes {
 		command := "kubectl application resolve " + appOf(n) + " --namespace=" + namespace
 		if h.command == undo {
-			command = "kubectl application take " + appOf(n) + " --all --namespace=" + namespace
+			command = "only that" // the message has no command
 		}
 		inOrder := MatchRegexp(`^(Releases are blocked|No pod starts|The last release is undone).*\Q%s\E.* \Q%s\E$`, strings.Join(h.want, `\E.*\Q`), command)
 		var message string

@@ -11,6 +11,9 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
 // The sweep makes a hotfix, applies a fix, and applies the first file again. Its oracle compares whole pod templates: that of the hotfix,
@@ -52,7 +55,7 @@ const (
 	invalidFix     = "an invalid fix"
 	pausedApp      = "a paused Application"
 	pausedRollout  = "a paused rollout"
-	scaled         = "a scale"
+	scaledByHand         = "a scale"
 	stoppedByScale = "a stop"
 	ofController   = "a controller's conflict"
 )
@@ -78,7 +81,7 @@ func replaceCases() (cases []*replaceCase) {
 	for _, hotfix := range podHotfixes {
 		for _, fix := range []string{fixWithAllFields, fixWithOnlyImage} {
 			for _, policy := range []string{"", "hotfixPolicy: Share,", "conflictPolicy: Yield,"} {
-				for _, obstacle := range []string{noObstacle, earlierLine, laterLine, invalidFix, pausedApp, pausedRollout, scaled, stoppedByScale, ofController} {
+				for _, obstacle := range []string{noObstacle, earlierLine, laterLine, invalidFix, pausedApp, pausedRollout, scaledByHand, stoppedByScale, ofController} {
 					c := &replaceCase{app: namedApp(fmt.Sprint("case-", len(cases))), hotfix: hotfix, fix: fix, obstacle: obstacle, policy: policy}
 
 					// Without the line, a fix that lacks a list item removes it, and so does a fix under Yield.
@@ -127,7 +130,7 @@ func referenceOf(fix string) namedApp { return namedApp(fmt.Sprint("reference-",
 func (c *replaceCase) yields() bool { return strings.Contains(c.policy, "Yield") }
 
 func (c *replaceCase) shouldRelease() bool {
-	isYielded := c.yields() && slices.Contains([]string{scaled, stoppedByScale, ofController}, c.obstacle)
+	isYielded := c.yields() && slices.Contains([]string{scaledByHand, stoppedByScale, ofController}, c.obstacle)
 	return c.obstacle == noObstacle || isYielded
 }
 
@@ -146,13 +149,13 @@ func (c *replaceCase) applyFirstFile(ctx context.Context) { c.app.release(ctx, c
 func (c *replaceCase) makeHotfix(ctx context.Context) {
 	edit(ctx, "kubectl-edit", c.app.deployment(ctx), "{spec: {template: {spec: {"+c.hotfix.patch+"}}}}")
 	Eventually(ctx, c.app.conflicts).ShouldNot(BeEmpty(), c.String())
-	c.line = lineIn(c.app.read(ctx).Status.Message)
+	c.line = lineIn(meta.FindStatusCondition(c.app.read(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message)
 	c.hotfixed = c.app.deployment(ctx).Spec.Template
 
 	switch c.obstacle {
 	case pausedRollout:
 		edit(ctx, "kubectl-rollout", c.app.deployment(ctx), "{spec: {paused: true}}")
-	case scaled:
+	case scaledByHand:
 		c.app.scale(ctx, "kubectl", 2)
 	case stoppedByScale:
 		c.app.scale(ctx, "kubectl", 0)

@@ -25,6 +25,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		release := func(reason, summary string, fields ...string) {
 			GinkgoHelper()
 			applyFile(ctx, mode, specOf(fields...))
+			Eventually(ctx, syncedReason).Should(Equal(reason))
 			expectPods(ctx, reason, summary)
 		}
 		undo := func(outdated string) string {
@@ -62,7 +63,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		const memory = "resources: {limits: {memory: 1Gi}}"
 		releaseWorkingRevision(ctx, specOf(goodImage, "resources: {limits: {memory: 256Mi}}"))
 		edit(ctx, "kubectl-edit", theDeployment(ctx), containerPatch(memory+", imagePullPolicy: Always, env: [{name: SKIP, value: secret-value}]"))
-		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch={spec: {"+memory+"}}")
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {"+memory+"}")
 		expectPods(ctx, isSynced, "a:1 SKIP")
 
 		By("making a hotfix, and then an undo")
@@ -70,14 +71,14 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 			GinkgoHelper()
 			for name, text := range screensOnConflict(ctx, specOf(fixImage, memory)) {
 				_, discarded, _ := strings.Cut(text, line)
-				Expect(discarded).To(MatchRegexp(`also discards these live values[^.]*: .*SKIP.*imagePullPolicy.*limits.memory`), name)
+				Expect(discarded).To(MatchRegexp(`also discards these live values[^.]*: .*imagePullPolicy.*SKIP.*limits.memory`), name)
 			}
 		}
 		first := hotfixImage(ctx, "a:hot")
 		expectScreens(first)
 
 		runHere(ctx, "kubectl set image deployment/web app=a:1")
-		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch={spec: {image: 'a:2'}}")
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {image: 'a:2'}")
 		expectPods(ctx, isSynced, "a:2 SKIP")
 		awaitNextSecond(ctx)
 		undoRollout(ctx)

@@ -198,10 +198,11 @@ var (
 	shownLastAge = regexp.MustCompile(`(?m) {3}(\d+m)?\d+[sm]$`)
 	shownPod     = regexp.MustCompile(`(search|worker)-\w{6,10}-\w{5}`)
 	shownHash    = regexp.MustCompile(`(ReplicaSet/\S+-)\w+`)
+	shownTime    = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]{8}Z`)
 	shownAddress = regexp.MustCompile(`10\.96\.\d+\.\d+`)
 )
 
-// expectScreen compares a screen with its golden file, in which ages, the names of pods and addresses are fixed.
+// expectScreen compares a screen with its golden file, in which ages, times, the names of pods and addresses are fixed.
 func expectScreen(ctx context.Context, name, arguments string, answers ...string) {
 	GinkgoHelper()
 	screen := inTerminal(ctx, arguments, answers...)
@@ -212,6 +213,7 @@ func expectScreen(ctx context.Context, name, arguments string, answers ...string
 	screen = shownLastAge.ReplaceAllString(screen, "   45s")
 	screen = shownHash.ReplaceAllString(screen, "${1}6949fbb9f5")
 	screen = shownAddress.ReplaceAllString(screen, "10.96.0.10")
+	screen = shownTime.ReplaceAllString(screen, "2027-01-09T03:12:45Z")
 	screen = shownAge.ReplaceAllStringFunc(screen, func(age string) string {
 		fixed := "45s"
 		if strings.Contains(age, "ago") {
