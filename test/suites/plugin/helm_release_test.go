@@ -17,6 +17,19 @@ func manualUpgrade() string {
 	return strings.TrimSpace(blocksOf(helmPage, "## Release")[0].Commands[0].Script) + " -n shop"
 }
 
+// sharedLine follows the first step of "Upgrade with the line", and returns the printed line. The suite gitops runs the second step
+// on a moved chart.
+func sharedLine(ctx context.Context) string {
+	GinkgoHelper()
+	expectShownOutput(ctx, ".", withPrintedLine(ctx, blocksOf(helmPage, "## Upgrade with the line"))[0].Commands[0])
+	return printedLine(ctx, "")
+}
+
+// withSpecField adds a field to the Application in some values of the sample chart.
+func withSpecField(values, field string) string {
+	return strings.Replace(values, "application: {", "application: {"+field+", ", 1)
+}
+
 var _ = Describe("The manual's release with Helm", withControllers, func() {
 	It("passes a good release, fails a bad and a blocked one, and keeps a hotfix up to the next release", func(ctx SpecContext) {
 		upgrade := manualUpgrade()
@@ -37,11 +50,10 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 
 		By("keeping the hotfix")
 		h.run(ctx, values("shop:1.0.1"), upgrade)
-		expectShownOutput(ctx, h.folder, blocksOf(helmPage, "## Release after a hotfix")[0].Commands[0])
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.0.1"))
 
 		By("releasing the next image")
-		h.run(ctx, values("shop:1.1"), upgrade)
+		h.run(ctx, withSpecField(values("shop:1.1"), sharedLine(ctx)), upgrade)
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.1"))
 	})
 
@@ -55,19 +67,21 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 			h.run(ctx, values("shop:1.0", 2), manualUpgrade())
 		})
 
-		It("releases a fix after an undo", func(ctx SpecContext) {
+		DescribeTable("releases a fix after an undo and", func(ctx SpecContext, revert func() string) {
 			h.run(ctx, values("shop:1.1", 2), manualUpgrade())
 			runHere(ctx, "kubectl rollout undo deployment/web && kubectl rollout status deployment/web")
 			Eventually(ctx, syncedMessage).Should(HavePrefix("The last release is undone"))
 			Eventually(ctx, podImages).Should(ConsistOf("shop:1.0", "shop:1.0"))
 			pods := podUIDs(ctx)
 
-			h.run(ctx, values("shop:1.0", 2), manualUpgrade())
+			h.run(ctx, values("shop:1.0", 2), revert())
 			Expect(podUIDs(ctx)).To(ConsistOf(pods))
-			expectShownOutput(ctx, h.folder, blocksOf(helmPage, "## Release after a hotfix")[0].Commands[0])
-			h.run(ctx, values("shop:1.2", 2), manualUpgrade())
+			h.run(ctx, withSpecField(values("shop:1.2", 2), sharedLine(ctx)), manualUpgrade())
 			Eventually(ctx, podImages).Should(ConsistOf("shop:1.2", "shop:1.2"))
-		})
+		},
+			Entry("an upgrade with the running values", manualUpgrade),
+			Entry("helm rollback", func() string { return "helm rollback shop 1 --wait -n shop" }),
+		)
 
 		It("starts a stopped service with another release, and no old pod", func(ctx SpecContext) {
 			runHere(ctx, "kubectl scale deployment/web --replicas=0")
@@ -96,29 +110,31 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 		})
 	})
 
-	DescribeTable("names one way to end a kept hotfix after --rollback-on-failure has failed", func(ctx SpecContext, end func(context.Context)) {
+	DescribeTable("releases without the line once a kept hotfix has ended", func(ctx SpecContext, end func(context.Context)) {
 		upgrade := manualUpgrade() + " --rollback-on-failure"
 		h := copyChart(ctx, sampleChart)
 		values := func(image string) string { return "applicationName: web, application: {image: '" + image + "'}" }
-		namesOnlyTake := And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("Absorb")))
 		h.run(ctx, values("shop:1.0"), upgrade)
 		kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=shop:1.0.1")
-		awaitConflicts(ctx)
-		Expect(syncedMessage(ctx)).To(namesOnlyTake)
+		namesLine := And(ContainSubstring(printedLine(ctx, "")), Not(ContainSubstring("Absorb")))
+		namesTake := And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("Absorb")))
+		Expect(syncedMessage(ctx)).To(And(namesLine, namesTake))
 		h.run(ctx, values("shop:1.0.1"), upgrade)
 
 		By("changing the field of the kept hotfix")
-		Expect(h.try(ctx, values("shop:1.1"), upgrade).stderr).To(And(ContainSubstring("has been rolled back"), namesOnlyTake))
+		Expect(h.try(ctx, values("shop:1.1"), upgrade).stderr).To(And(ContainSubstring("has been rolled back"), namesLine, namesTake))
 		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
-		Expect(syncedMessage(ctx)).To(namesOnlyTake)
-		Expect(nextCommand(ctx)).To(namesOnlyTake)
+		Expect(syncedMessage(ctx)).To(namesLine)
+		Expect(nextCommand(ctx)).To(namesTake)
 		Expect(plugin(ctx, "resolve", "web")).To(Satisfy(func(r result) bool { return r.code == 1 && strings.Contains(r.stderr, "take web --shared") }))
 
 		end(ctx)
 		h.run(ctx, values("shop:1.1"), upgrade)
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.1"))
 	},
-		Entry("with the plugin", func(ctx context.Context) { pasteOnlyCommand(ctx, nextCommand(ctx)) }),
+		Entry("with the plugin", func(ctx context.Context) {
+			expectShownOutput(ctx, ".", blocksOf(helmPage, "## Upgrade without the line")[0].Commands[0])
+		}),
 		Entry("with kubectl alone", func(ctx context.Context) {
 			index := slices.IndexFunc(theDeployment(ctx).ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "kubectl-set" })
 			mustKubectl(ctx, "patch", "deployment/web", "--type=json", fmt.Sprintf(`--patch=[{"op": "remove", "path": "/metadata/managedFields/%d"}]`, index))

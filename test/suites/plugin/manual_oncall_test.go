@@ -21,18 +21,8 @@ var _ = Describe("The page for a person on call works as printed under its Role,
 		bindSampleRole(ctx, onCallRole)
 		r = &reader{folder: GinkgoT().TempDir(), flags: []string{"--as=" + onCallRole}}
 	})
-	// finishUndo follows the team's steps after an undo.
-	finishUndo := func(ctx context.Context) {
-		GinkgoHelper()
-		Eventually(ctx, podImages).Should(ConsistOf("shop:1.0", "shop:1.0"))
-		pods := podUIDs(ctx)
-		r.edit("spec: {image: 'shop:1.0'}")
-		r.follow(ctx, blocksOf(rollbackPage, "## After kubectl rollout undo")...)
-		Expect(podUIDs(ctx)).To(ConsistOf(pods))
-		r.expectLastingImage(ctx, "shop:1.0")
-	}
 
-	It("looking, and going back to the previous release", func(ctx SpecContext) {
+	It("looking, going back to the previous release, and releasing a fix", func(ctx SpecContext) {
 		r.release(ctx, "spec: {image: 'shop:1.0', replicas: 2}")
 		r.follow(ctx, blocksOf(onCallPage, "## 1. Look")...)
 		// A simulated node has no log to read.
@@ -40,16 +30,25 @@ var _ = Describe("The page for a person on call works as printed under its Role,
 
 		r.release(ctx, "spec: {image: 'shop:1.1'}")
 		r.follow(ctx, blocksOf(onCallPage, goingBackOnCall)...)
-		finishUndo(ctx)
+		Eventually(ctx, podImages).Should(ConsistOf("shop:1.0", "shop:1.0"))
+
+		r.follow(ctx, withPrintedLine(ctx, blocksOf(rollbackPage, "## After kubectl rollout undo"))...)
+		r.expectLastingImage(ctx, "shop:1.2")
 	})
 
-	It("going back while the operator is down", func(ctx SpecContext) {
+	It("going back while the operator is down, and reverting the release", func(ctx SpecContext) {
 		r.release(ctx, "spec: {image: 'shop:1.0', replicas: 2}")
 		r.release(ctx, "spec: {image: 'shop:1.1'}")
 		blocks := blocksOf(onCallPage, goingBackOnCall)
 		whileOperatorIsStopped(ctx, func() { r.follow(ctx, blocks[0]) })
 		r.follow(ctx, blocks[1])
-		finishUndo(ctx)
+		Eventually(ctx, podImages).Should(ConsistOf("shop:1.0", "shop:1.0"))
+		pods := podUIDs(ctx)
+
+		r.edit("spec: {image: 'shop:1.0'}")
+		r.follow(ctx, blocksOf(rollbackReference, "### Revert an undone release")...)
+		Expect(podUIDs(ctx)).To(ConsistOf(pods))
+		r.expectLastingImage(ctx, "shop:1.0")
 	})
 
 	It("adding pods, changing the memory, a variable and the image, and stopping", func(ctx SpecContext) {

@@ -24,6 +24,8 @@ const (
 	conflictsReference = "deploy/docs/reference/conflicts.md"
 	rollbackReference  = "deploy/docs/reference/rollback.md"
 	onCallRole         = "application-on-call"
+	// exampleLine is the line replacesHotfix in the manual's examples.
+	exampleLine = "replacesHotfix: 2027-01-09T03:12:45Z"
 )
 
 // Each spec begins with shop:1.0 under the default policies, and runs under the sample Role for a person on call.
@@ -109,20 +111,19 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
-		It("replacing it with only the file", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsPage, "## Keep the hotfix")...)
-			r.follow(ctx, blocksOf("deploy/docs/release.md", "## By hand")...)
+		It("replacing it with kubectl, in a file that has an older line", func(ctx SpecContext) {
+			r.edit("spec: {replacesHotfix: '2020-01-01T00:00:00Z'}")
+			r.follow(ctx, withPrintedLine(ctx, blocksOf(conflictsPage, "## Replace the hotfix"))...)
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
 
-		It("replacing it with kubectl", func(ctx SpecContext) {
-			r.follow(ctx, blocksOf(conflictsReference, "## Replace a hotfix in one step")...)
-			r.expectLastingImage(ctx, "shop:1.1")
+		It("deciding for each field with the plugin", func(ctx SpecContext) {
+			r.follow(ctx, blocksOf(pluginPage, "### Decide for each field")...)
+			r.expectLastingImage(ctx, "shop:1.0")
 		})
 
 		It("replacing it with the plugin", func(ctx SpecContext) {
-			r.edit("spec: {image: 'shop:1.1'}")
-			r.follow(ctx, blocksOf(pluginPage, "### Replace a hotfix")...)
+			r.follow(ctx, withPrintedLine(ctx, blocksOf(pluginPage, "### Replace a hotfix"))...)
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
 
@@ -134,7 +135,7 @@ var _ = Describe("The manual's recipe works as printed, up to the next release:"
 			r.edit("spec: {image: 'shop:1.1'}")
 			r.run(ctx, "! {\n"+script+"\n}")
 
-			r.follow(ctx, blocksOf(pluginPage, "### Replace a hotfix")...)
+			r.follow(ctx, withPrintedLine(ctx, blocksOf(conflictsPage, "## Replace the hotfix"))...)
 			r.run(ctx, script+" && kubectl delete job/migrate")
 			r.expectLastingImage(ctx, "shop:1.1")
 		})
@@ -206,6 +207,19 @@ func blocksOf(page, heading string) []manual.Block {
 	blocks, err := manual.Blocks(page, heading)
 	Expect(err).NotTo(HaveOccurred())
 	Expect(blocks).NotTo(BeEmpty(), "%s has no block under %q", page, heading)
+	return blocks
+}
+
+// withPrintedLine gives some blocks the line replacesHotfix of the Application's message, in place of the example's.
+func withPrintedLine(ctx context.Context, blocks []manual.Block) []manual.Block {
+	GinkgoHelper()
+	line := printedLine(ctx, "")
+	for i := range blocks {
+		blocks[i].YAML = strings.ReplaceAll(blocks[i].YAML, exampleLine, line)
+		for n, command := range blocks[i].Commands {
+			blocks[i].Commands[n].Shown = strings.ReplaceAll(command.Shown, exampleLine, line)
+		}
+	}
 	return blocks
 }
 
