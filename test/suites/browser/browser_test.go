@@ -83,6 +83,7 @@ func TestPages(t *testing.T) {
 	t.Run("the page updates without a reload and keeps its filter", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
 	t.Run("details", func(t *testing.T) { details(t, w, browser, live) })
 	t.Run("undos", func(t *testing.T) { undos(t, w, browser) })
+	t.Run("fixes", func(t *testing.T) { fixes(t, w, browser) })
 	t.Run("outages", func(t *testing.T) { outages(t, w, browser) })
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
 }

@@ -41,7 +41,7 @@ func (m *chartMove) commitBadRelease() []manual.Command {
 	m.releaseTag("bad")
 	m.run("git commit --all --message=bad")
 
-	commands, err := manual.Commands("deploy/docs/helm.md", "## Roll back")
+	commands, err := manual.Commands(dailyHelmPage, "## Roll back")
 	m.Expect(err).NotTo(HaveOccurred())
 	forRelease := strings.NewReplacer("4", revision, "kubectl wait", "kubectl wait --namespace shop")
 	for i, command := range commands {
@@ -93,7 +93,7 @@ func rollBackAddedAutoscaler(j *journey) {
 	m.refuses("kubectl application wait web --namespace shop", ".spec.replicas")
 	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:bad"}, 3)))
 
-	take := m.block("deploy/docs/helm.md", "### After a release that added an autoscaler", "application take")
+	take := m.block(dailyHelmPage, "### After a release that added an autoscaler", "application take")
 	m.run(strings.ReplaceAll(take, " web", " web --namespace shop"))
 	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:1"}, 2)))
 }

@@ -223,17 +223,15 @@ func (c hotfixEnd) play(j *journey) {
 	}
 
 	j.t.Log("following the message of any conflict, which must then not return")
-	policy := "paused: false"
+	further := "paused: false"
 	if synced := j.syncedCondition(); synced.Reason == v1alpha1.ReasonFieldConflict {
 		j.Expect(j.image()).To(Equal("shop:2"))
-		if c.by.looksLikeEdits {
-			j.Expect(synced.Message).To(ContainSubstring("set hotfixPolicy: Absorb"))
-			policy = "hotfixPolicy: Absorb"
-			c.by.deploy(j, fileOf(3, policy))
-		}
-		j.setImage(3)
+		j.Expect(synced.Message).To(MatchRegexp(printedTime.String()))
+		further += ", replacesHotfix: " + printedTime.FindStringSubmatch(synced.Message)[1]
+		c.by.deploy(j, fileOf(3, further))
+		j.Expect(j.image()).To(Equal("shop:3"), "the release with the printed line is blocked: %s", j.syncedCondition().Message)
 	}
-	c.by.deploy(j, fileOf(4, policy))
+	c.by.deploy(j, fileOf(4, further))
 	j.Expect(j.image()).To(Equal("shop:4"), "the release after the remedy is blocked: %s", j.syncedCondition().Message)
 }
 

@@ -126,8 +126,8 @@ func revertBehindConflict(j *journey) {
 	j.expectPodsOf("web", "shop:2")
 }
 
-// replaceHotfixFromTheFile follows "Replace the hotfix" for a release that is not applied yet. Only the hotfix uses kubectl to write.
-func replaceHotfixFromTheFile(j *journey, by tool) {
+// keepHotfixAndRelease commits the value of a hotfix, and then releases. Only the hotfix uses kubectl to write.
+func keepHotfixAndRelease(j *journey, by tool) {
 	commit := func(fields string) {
 		j.t.Helper()
 		by.deploy(j, inWave(0, "web", fields))
