@@ -2,7 +2,6 @@ package childplan
 
 import (
 	"slices"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/utils/ptr"
@@ -53,7 +52,7 @@ func Remedy(app *v1alpha1.Application, deployment hotfix.Child, undo UndoConflic
 	}
 
 	// If any part of the upgrade fails, Helm can restore its last revision. That must have the running pods by then.
-	steps := "If the hotfix works, first deploy only the values that now run, for a Helm rollback. To discard the hotfix, " + fix
+	steps := "If the hotfix works, first deploy only the values that now run, so that a Helm rollback keeps them. To discard the hotfix, " + fix
 	if undo != NoUndo {
 		steps = "First " + revert + ". Then " + fix
 	}
@@ -79,7 +78,7 @@ func RevertOfUndo(app *v1alpha1.Application, isEntranceWaiting bool) string {
 
 // setLine says "set" and not "add", because the file may have an older line, and kustomize rejects a repeated key.
 func setLine(offer hotfix.Offer, place string, speller Speller) string {
-	step := "set replacesHotfix: " + offer.Time.UTC().Format(time.RFC3339) + " in " + place
+	step := "set " + offer.Line() + " in " + place
 	if len(offer.Unshown) == 0 {
 		return step
 	}

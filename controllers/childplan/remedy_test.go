@@ -88,7 +88,7 @@ func TestRemedyFitsTheHotfixAndTheTool(t *testing.T) {
 		},
 		"a hotfix under Helm": {
 			patch: args, after: "args: [fix]", mark: fieldmanager.HelmReleaseAnnotation,
-			want: "If the hotfix works, first deploy only the values that now run, for a Helm rollback. " + discard + ifOld,
+			want: "If the hotfix works, first deploy only the values that now run, so that a Helm rollback keeps them. " + discard + ifOld,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,8 +1,6 @@
 package conflicts
 
 import (
-	"slices"
-
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -52,14 +50,24 @@ func RemedyOfShared(target shell.Target, s *snapshot.State, shared []ownership.C
 
 // remedyForPods is childplan.Remedy for the Deployment of a state.
 func remedyForPods(target shell.Target, s *snapshot.State, found []Conflict, undo childplan.UndoConflict) string {
-	if !AffectPods(found) {
-		return ""
-	}
-	wanted := wantedChildren(s, found)
-	i := slices.IndexFunc(wanted, func(c hotfix.Child) bool { return c.Row.ID == desired.DeploymentID })
-	if i < 0 {
-		return ""
-	}
 	isEntranceWaiting := undo != childplan.NoUndo && s.WaitingEntrances() != "" // only a revert needs this plan
-	return childplan.Remedy(s.App, wanted[i], undo, isEntranceWaiting, Speller{Target: target, Name: s.App.Name})
+	return childplan.Remedy(s.App, deploymentOf(s, found), undo, isEntranceWaiting, Speller{Target: target, Name: s.App.Name})
+}
+
+// lineOfFix returns the line replacesHotfix, or "" if it would not end the conflicts on the pods.
+func lineOfFix(s *snapshot.State, found []Conflict) string {
+	if offer, isOffered := hotfix.OfferFor(s.App, deploymentOf(s, found)); isOffered {
+		return offer.Line()
+	}
+	return ""
+}
+
+// deploymentOf describes the Deployment to package hotfix. The result is empty if the spec is invalid.
+func deploymentOf(s *snapshot.State, found []Conflict) hotfix.Child {
+	for _, child := range wantedChildren(s, found) {
+		if child.Row.ID == desired.DeploymentID {
+			return child
+		}
+	}
+	return hotfix.Child{}
 }
