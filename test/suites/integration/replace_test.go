@@ -131,6 +131,15 @@ var _ = Describe("spec.replacesHotfix", func() {
 		Expect(mustGet(ctx, deployment).Generation).To(Equal(before + 1))
 	})
 
+	It("replaces a variable that a hotfix has repeated", func(ctx SpecContext) {
+		given(ctx, first)
+		kubectl(ctx, "patch", "deployment/web", "--type=json", "--patch=[{op: add, path: /spec/template/spec/containers/0/env/-, value: {name: MODE, value: hot}}]")
+		line := lineOf(ctx, "kubectl-patch")
+		Eventually(ctx, application).Should(printing(line))
+		given(ctx, fixWith(line))
+		Expect(podSpec(ctx).Containers[0].Env).To(ConsistOf(HaveField("Value", "plain")))
+	})
+
 	It("leaves the hotfix protected if a policy denies the fix", func(ctx SpecContext) {
 		line := givenHotfix(ctx)
 		addPolicy(ctx, "Validating", `

@@ -78,6 +78,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		expectScreens(first)
 
 		runHere(ctx, "kubectl set image deployment/web app=a:1")
+		expectPods(ctx, isSynced, "a:1 SKIP")
 		mustKubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {image: 'a:2'}")
 		expectPods(ctx, isSynced, "a:2 SKIP")
 		awaitNextSecond(ctx)
@@ -88,7 +89,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		expectScreens(line)
 
 		By("recording an Event without values")
-		givenSynced(ctx, specOf(fixImage, memory, line))
+		namedApp("web").release(ctx, specOf(fixImage, memory, line))
 		expectPods(ctx, isSynced, "a:3")
 		Eventually(ctx, eventsOf).WithArguments(v1alpha1.ReasonHotfixReplaced).Should(ConsistOf(HaveField("Note", And(
 			MatchRegexp(`SKIP.*"kubectl-edit".*image .*"kubectl"`), Not(MatchRegexp(`secret-value|a:1`))))))
