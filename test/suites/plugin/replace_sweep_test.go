@@ -55,7 +55,7 @@ const (
 	invalidFix     = "an invalid fix"
 	pausedApp      = "a paused Application"
 	pausedRollout  = "a paused rollout"
-	scaledByHand         = "a scale"
+	scaledByHand   = "a scale"
 	stoppedByScale = "a stop"
 	ofController   = "a controller's conflict"
 )
