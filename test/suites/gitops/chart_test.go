@@ -135,7 +135,7 @@ func (j *journey) upgradeWith(c *chart.Chart, values common.Values, flags func(*
 
 // adoptAsValues adopts the release, and converts the Application to a values file.
 func (j *journey) adoptAsValues() string {
-	j.Expect(j.adopt("--field-manager=helm")).To(And(ContainSubstring("deploy/samples/chart"), ContainSubstring("Adopt every release")))
+	j.Expect(j.adopt("--field-manager=helm")).To(ContainSubstring(helmPage + "#after-import---adopt"))
 	j.Expect(j.application).NotTo(ContainSubstring("namespace:"))
 	_, spec, _ := strings.Cut(j.application, "\nspec:")
 	return "applicationName: web\napplication:" + spec
@@ -224,7 +224,6 @@ func repeatSkippedChanges(j *journey) {
 	j.isClientSide = true
 	j.installTeamChart()
 	values := j.adoptAsValues()
-	j.Expect(j.messages).To(ContainSubstring("exactly the printed spec"))
 	j.Expect(j.upgradeTo(loadExample(j.WithT), values, changes)).To(Succeed())
 	j.expectImage("shop:1")
 

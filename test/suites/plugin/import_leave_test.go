@@ -58,7 +58,7 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 				Not(ContainSubstring(adoptionManager))))
 			Expect(plugin(ctx, "import", "web", "--adopt", "--yes").stderr).To(ContainSubstring("There is nothing to do."))
 		},
-		Entry("for Helm", "helm", helmMarks, map[string]string{helmPolicy: "keep"}, `--take-ownership.*"helm uninstall" still deletes them`),
+		Entry("for Helm", "helm", helmMarks, map[string]string{helmPolicy: "keep"}, `adopt-helm.md#after-import---adopt.*"helm uninstall" still deletes them`),
 		Entry("for a HelmRelease", "helm-controller", helmMarks+", labels: {helm.toolkit.fluxcd.io/name: shop}",
 			map[string]string{helmPolicy: "keep"}, `Deleting the HelmRelease`),
 		Entry("for Flux and Helm together, if the chart has the annotation", "kustomize-controller",
@@ -67,6 +67,22 @@ var _ = Describe("The import of a deployment tool's objects", func() {
 		Entry("for Argo CD", "argocd-controller", "labels: {app.kubernetes.io/managed-by: Helm}",
 			map[string]string{argoOptions: "Prune=false,Delete=false", argoCompare: "IgnoreExtraneous"}, `--propagation-policy=background`),
 	)
+
+	It("gives the output of helm template neither the annotation nor the advice for a release", func(ctx SpecContext) {
+		deployCompanions(ctx, "kubectl", "labels: {app.kubernetes.io/managed-by: Helm}")
+		r := plugin(ctx, "import", "--all", "--adopt", "--yes")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(oneLine(r.stderr)).NotTo(MatchRegexp(`Helm keeps track|helm uninstall|after-import---adopt`))
+		Expect(theDeployment(ctx).Annotations).NotTo(HaveKey(helmPolicy))
+	})
+
+	It("leaves the steps for a Helm release to the manual", func(ctx SpecContext) {
+		deployCompanions(ctx, "helm", helmMarks)
+		r := plugin(ctx, "import", "--all", "--adopt", "--yes", "--field-manager=helm")
+		Expect(r.code).To(BeZero(), r.stderr)
+		GinkgoWriter.Println(r.stderr)
+		Expect(len(strings.Fields(r.stderr))).To(BeNumerically("<", 400), r.stderr)
+	})
 
 	DescribeTable("is refused without --field-manager, and the named flag lets the tool remove a variable",
 		func(ctx SpecContext, manager, metadata string, previewedCommands int) {
