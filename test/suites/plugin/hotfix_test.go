@@ -122,8 +122,7 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "conflicts", "web", "--as=author").code }).Should(Equal(1))
 		printed := succeeds(ctx, "keep", "web", "--all", "--yes", "--as=author")
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:2"))
-		pasteOnlyCommand(ctx, strings.ReplaceAll(printed, "--as=author", ""))
-		expectNextRelease(ctx, "")
+		expectNextRelease(ctx, "hotfixPolicy: Share, "+lineInOutput.FindString(oneLine(printed)))
 	})
 
 	It("is recorded in a core Event if the user may create no other, as with the built-in roles of Kubernetes 1.34", func(ctx SpecContext) {

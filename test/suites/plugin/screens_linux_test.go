@@ -104,6 +104,7 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		changeAndAwaitConflicts(ctx, name, 1, "scale", "--replicas=3")
 		succeeds(ctx, "keep", name, "--all", "--yes")
 		succeeds(ctx, "wait", name)
+		succeeds(ctx, "take", name, "--shared", "--yes")
 		Eventually(ctx, status).Should(ContainSubstring("3/3 endpoints"))
 		expectScreen(ctx, "status-after-keep", "status "+name)
 
