@@ -83,16 +83,90 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 			Entry("helm rollback", func() string { return "helm rollback shop 1 --wait -n shop" }),
 		)
 
-		It("starts a stopped service with another release, and no old pod", func(ctx SpecContext) {
-			runHere(ctx, "kubectl scale deployment/web --replicas=0")
+		const scaleToZero, patchToZero = "kubectl scale deployment/web --replicas=0", "kubectl patch deployment/web --patch='spec: {replicas: 0}'"
+		const takeShared = "take web --shared"
+
+		DescribeTable("starts a stopped service with another release, and no old pod,", func(ctx SpecContext, stop string, advice OmegaMatcher) {
+			runHere(ctx, stop)
 			Eventually(ctx, podUIDs).Should(BeEmpty())
 			stopped := replicaSetGeneration(ctx, "shop:1.0")
+			awaitConflicts(ctx)
+			Expect(syncedMessage(ctx)).To(advice)
+			Expect(oneLine(plugin(ctx, "conflicts", "web").stdout)).To(advice)
 
-			h.run(ctx, values("shop:1.1", 0), manualUpgrade()+" --rollback-on-failure")
-			runHere(ctx, scriptsOf(helmPage, "## Start a stopped service")[0])
-			h.run(ctx, values("shop:1.1", 2), manualUpgrade()+" --rollback-on-failure")
+			upgrade := manualUpgrade() + " --rollback-on-failure"
+			h.run(ctx, values("shop:1.1", 0), upgrade)
+			Expect(syncedMessage(ctx)).To(advice)
+			if strings.Contains(syncedMessage(ctx), takeShared) {
+				Expect(h.try(ctx, values("shop:1.1", 2), upgrade).stderr).To(ContainSubstring("has been rolled back"), "the advice should be necessary")
+				runHere(ctx, "kubectl application "+takeShared+" --yes")
+			}
+			h.run(ctx, values("shop:1.1", 2), upgrade)
 			Eventually(ctx, podImages).Should(ConsistOf("shop:1.1", "shop:1.1"))
 			Expect(replicaSetGeneration(ctx, "shop:1.0")).To(Equal(stopped))
+		},
+			Entry("after a scale, which leaves no claim", scaleToZero, Not(ContainSubstring("--shared"))),
+			Entry("after a patch, whose claim must end first", patchToZero, ContainSubstring("--shared")),
+		)
+
+		It("releases another count after a scale to zero and back, without take --shared", func(ctx SpecContext) {
+			runHere(ctx, scaleToZero)
+			awaitConflicts(ctx)
+			runHere(ctx, "kubectl scale deployment/web --replicas=2")
+			h.run(ctx, values("shop:1.0", 3), manualUpgrade())
+			Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+		})
+
+		DescribeTable("protects a kept hotfix until the message's steps are done:", func(ctx SpecContext, change, kept, next, remedy string) {
+			runHere(ctx, change)
+			awaitConflicts(ctx)
+			printed := oneLine(succeeds(ctx, "keep", "web", "--all", "--yes"))
+			Expect(printed).To(And(ContainSubstring(remedy), Not(ContainSubstring("any release can undo"))))
+			Expect(strings.Contains(printed, "replacesHotfix")).NotTo(Equal(strings.Contains(printed, takeShared)), "keep should print one way")
+			Eventually(ctx, syncedMessage).Should(MatchRegexp(`If no Helm upgrade with their live values has passed yet, run one first\..*` + remedy))
+			h.run(ctx, kept, manualUpgrade())
+
+			By("rolling back to the revision without the hotfix")
+			Expect(h.try(ctx, "", "helm rollback shop 1 --wait --timeout=1m -n shop").stderr).To(ContainSubstring("Releases are blocked"))
+
+			By("changing the kept field without the remedy")
+			Expect(h.try(ctx, next, manualUpgrade()).stderr).To(ContainSubstring("Releases are blocked"))
+		},
+			Entry("an image", "kubectl set image deployment/web app=shop:hot", values("shop:hot", 2), values("shop:1.1", 2), "set replacesHotfix"),
+			Entry("a count", "kubectl scale deployment/web --replicas=4", values("shop:1.0", 4), values("shop:1.0", 3), takeShared),
+		)
+
+		It("undoes a kept count if take --shared has preceded the upgrade with that count", func(ctx SpecContext) {
+			runHere(ctx, "kubectl scale deployment/web --replicas=4")
+			awaitConflicts(ctx)
+			succeeds(ctx, "keep", "web", "--all", "--yes")
+			Eventually(ctx, syncedMessage).Should(ContainSubstring(takeShared))
+			succeeds(ctx, "take", "web", "--shared", "--yes")
+			h.run(ctx, values("shop:1.0", 2), manualUpgrade())
+			Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+		})
+
+		It("replaces the plugin's rollback with the unchanged values", func(ctx SpecContext) {
+			h.run(ctx, values("shop:1.1", 2), manualUpgrade())
+			succeeds(ctx, "rollback", "web", "--to-revision=1", "--yes")
+			Eventually(ctx, theContainer).Should(HaveField("Image", "shop:1.0"))
+			h.run(ctx, values("shop:1.1", 2), manualUpgrade())
+			Expect(theContainer(ctx).Image).To(Equal("shop:1.1"))
+		})
+
+		It("rolls back to the fix that take has deployed, after the upgrade that take asks for", func(ctx SpecContext) {
+			h.run(ctx, values("shop:bad", 2), manualUpgrade())
+			runHere(ctx, "kubectl rollout undo deployment/web && kubectl rollout status deployment/web")
+			awaitConflicts(ctx)
+			Expect(h.try(ctx, values("shop:fix", 2), manualUpgrade()).stderr).To(ContainSubstring("UPGRADE FAILED"))
+			Expect(oneLine(succeeds(ctx, "take", "web", "--all", "--yes"))).To(
+				ContainSubstring(`If "helm status" says failed, run "helm upgrade" with the values that now run`))
+			Expect(h.run(ctx, "", "helm status shop -n shop")).To(ContainSubstring("STATUS: failed"))
+			h.run(ctx, values("shop:fix", 2), manualUpgrade())
+
+			failing := withSpecField(values("does-not-exist:1", 2), "progressDeadlineSeconds: 1")
+			Expect(h.try(ctx, failing, manualUpgrade()+" --rollback-on-failure").code).NotTo(BeZero())
+			Eventually(ctx, theContainer).Should(HaveField("Image", "shop:fix"))
 		})
 
 		// The simulated nodes run no container, so the spec runs the hook's command itself, just before the upgrade.
