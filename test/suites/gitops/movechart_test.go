@@ -26,8 +26,8 @@ type chartMove struct {
 	// values is the release's values file, which stands in for the page's prod.yaml.
 	values string
 	// These are the commands of the page's steps.
-	copyTemplate, compare, upgrade, release string
-	firstUpgrade, adopt                     manual.Command
+	copyTemplate, compare, upgrade, release, endOrphan string
+	firstUpgrade, adopt                                manual.Command
 }
 
 // newChartMove installs the chart with Helm.
@@ -52,8 +52,8 @@ func checkOutChart(j *journey, values string) *chartMove {
 
 	scripts, err := manual.Scripts(helmPage, "## Steps")
 	j.Expect(err).NotTo(HaveOccurred())
-	j.Expect(scripts).To(HaveLen(3))
-	m.copyTemplate, m.compare, m.release = scripts[0], scripts[1], scripts[2]
+	j.Expect(scripts).To(HaveLen(4))
+	m.copyTemplate, m.compare, m.release, m.endOrphan = scripts[0], scripts[1], scripts[2], scripts[3]
 	commands, err := manual.Commands(helmPage, "## Steps")
 	j.Expect(err).NotTo(HaveOccurred())
 	j.Expect(commands).To(HaveLen(2))
@@ -142,6 +142,7 @@ func moveChart(j *journey, values string) {
 	m := newChartMove(j, values)
 	if j.isClientSide {
 		m.release = strings.Replace(m.release, "--server-side=true", "--server-side=false", 1)
+		m.endOrphan = strings.Replace(m.endOrphan, "--server-side=true", "--server-side=false", 1)
 	}
 	if values == "staging.yaml" {
 		// An owner that is no Application does not make the Deployment adopted.
@@ -156,6 +157,7 @@ func moveChart(j *journey, values string) {
 	m.runAsShown(m.adopt)
 	m.run(m.release)
 	m.expectSamePods()
+	m.Expect(m.web().Labels).To(HaveKeyWithValue("app.kubernetes.io/name", "web"), "the Application should have its Deployment's labels")
 
 	j.t.Log("changing the tags, a limit, the variables and the ConfigMap")
 	m.edit(values, func(text string) string {
@@ -170,7 +172,8 @@ func moveChart(j *journey, values string) {
 
 	j.t.Log("going back from the policy Delete")
 	m.edit("policy.yaml", strings.NewReplacer("Orphan", "Delete").Replace)
-	m.run(m.upgrade)
+	m.run(m.endOrphan)
+	m.Expect(m.uids("secrets")).To(HaveLen(2), "Helm should forget the revisions from before the move")
 	m.refuses(plainUpgrade, "this upgrade would delete the pods of ")
 	m.writePolicy()
 	goBack, err := manual.Script(helmPage, "## Going back")
