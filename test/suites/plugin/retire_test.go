@@ -52,7 +52,10 @@ func (a jobAccount) expectExactRole(ctx context.Context) {
 	Expect(err).NotTo(HaveOccurred())
 	requests := make([]string, 0, len(denied))
 	for _, event := range denied {
-		requests = append(requests, event.Verb+" "+event.RequestURI)
+		// After a NotFound, kubectl and Helm look up the namespace to word their error, and ignore a denial.
+		if event.RequestURI != "/api/v1/namespaces/"+namespace {
+			requests = append(requests, event.Verb+" "+event.RequestURI)
+		}
 	}
 	Expect(requests).To(BeEmpty(), "the Role should allow each request")
 	Expect(env.UnusedPermissions(ctx, a.user, a.start)).To(BeEmpty(), "the Role should have no other permission")
@@ -69,6 +72,7 @@ func expectRetired(ctx context.Context) {
 }
 
 // otherObjects are the objects that a chart has beside the Application web.
+// The Job needs no completion, because a pod on a simulated node never ends.
 const otherObjects = `{{- range $name := .Values.workers }}
 ---
 {apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: {{ $name }}}, spec: {image: shop, deletionPolicy: Orphan}}
@@ -81,7 +85,7 @@ const otherObjects = `{{- range $name := .Values.workers }}
 apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade}}
-spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: shop}]}}}
+spec: {completions: 0, template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: shop}]}}}
 `
 
 var _ = Describe("The manual's pipeline", withControllers, func() {
@@ -100,7 +104,8 @@ var _ = Describe("The manual's pipeline", withControllers, func() {
 
 		By("releasing two good images, and a bad one")
 		h.run(ctx, values("worker, mailer", "image: 'shop:1'"), job)
-		h.run(ctx, values("worker, mailer", "image: 'shop:2'"), job)
+		// Without streaming lists, Helm's wait lists each kind before it watches.
+		h.run(ctx, values("worker, mailer", "image: 'shop:2'"), "export KUBE_FEATURE_WatchListClient=false && "+job)
 		Expect(h.try(ctx, values("worker, mailer", "image: does-not-exist, progressDeadlineSeconds: 1"), job).stderr).To(ContainSubstring("UPGRADE FAILED"))
 		Eventually(ctx, theContainer).Should(HaveField("Image", "shop:2"))
 		awaitRollout(ctx)
