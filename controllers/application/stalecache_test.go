@@ -71,7 +71,7 @@ func TestNewSpecAfterAnUnansweredWriteReadsTheChildOnce(t *testing.T) {
 			user.reconcile()
 			expectRead("with the same spec", false)
 
-			clear(user.s.fails)
+			user.s.fails[request] = fixture.OverQuota() // a stored write would leave this cache behind
 			user.spec().ConflictPolicy = v1alpha1.ConflictYield
 			expectRead("with a new spec", true)
 			expectRead("once the cache has proved current", false)
@@ -141,5 +141,63 @@ func TestDryRunOfALaterChildIsRepeatedAfterAStatusWrite(t *testing.T) {
 	user.expectWrites("try Service", "try Service", "apply Deployment", "apply Service")
 	if got := s.versions["apply Service"]; got != "201" {
 		t.Errorf("applied at resourceVersion %q, want 201", got)
+	}
+}
+
+// setVersion replaces an object of the cache or the API server by a copy with another resourceVersion.
+func setVersion(objects map[string]client.Object, kind, version string) {
+	objects[kind] = objects[kind].DeepCopyObject().(client.Object)
+	objects[kind].SetResourceVersion(version)
+}
+
+func TestChildIsReadFromTheAPIServerOnlyWhileTheCacheIsKnownToDiffer(t *testing.T) {
+	type step struct {
+		name           string
+		cached, stored string
+		wantRead       bool
+	}
+	steps := []step{
+		{name: "at rest", cached: "900", stored: "900"},
+		{name: "the cache is behind", cached: "800", stored: "900", wantRead: true},
+		{name: "the cache has advanced, and is still behind", cached: "850", stored: "900", wantRead: true},
+		{name: "etcd is restored", cached: "850", stored: "500", wantRead: true},
+		{name: "the cache is still from before the restore", cached: "850", stored: "500", wantRead: true},
+		{name: "the cache has listed again", cached: "500", stored: "500"},
+		{name: "etcd is restored again, and the cache has listed", cached: "400", stored: "400", wantRead: true},
+		{name: "at rest after the restore", cached: "400", stored: "400"},
+	}
+	for name, prepare := range map[string]func(client.Object){
+		"a child":                     func(client.Object) {},
+		"an object that has no owner": func(object client.Object) { object.SetOwnerReferences(nil) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			user := userAtRest(t)
+			prepare(user.s.cached["Service"])
+			prepare(user.s.stored["Service"])
+			for _, step := range steps {
+				setVersion(user.s.cached, "Service", step.cached)
+				setVersion(user.s.stored, "Service", step.stored)
+				user.reconcile()
+				if got := slices.Contains(user.s.uncachedReads, "Service"); got != step.wantRead {
+					t.Errorf("%s: read %v, want the Service: %t", step.name, user.s.uncachedReads, step.wantRead)
+				}
+			}
+		})
+	}
+}
+
+func TestLaggingCacheDoesNotBringADeletedChildBack(t *testing.T) {
+	user := userAtRest(t)
+	setVersion(user.s.cached, "Service", "900")
+	user.reconcile()
+
+	delete(user.s.stored, "Service")
+	user.s.fails["apply Service"] = fixture.OverQuota()
+	for _, version := range []string{"800", "950"} {
+		setVersion(user.s.cached, "Service", version)
+		user.reconcile()
+		if !slices.Contains(user.s.uncachedReads, "Service") {
+			t.Errorf("at the cached version %s: read %v, want the Service", version, user.s.uncachedReads)
+		}
 	}
 }

@@ -97,10 +97,15 @@ func (c *Client) read(ctx context.Context, own, others client.Reader) (client.Ob
 // trusted again.
 func (c *Client) readDespiteCache(ctx context.Context) (client.Object, error) {
 	live, err := c.readUncached(ctx)
-	if err == nil && live != nil && live.GetResourceVersion() == c.cached {
-		c.mem.cache.provedCurrent()
+	if err != nil {
+		return live, err
 	}
-	return live, err
+	if live == nil {
+		c.mem.cache.provedGone()
+	} else {
+		c.mem.cache.compared(c.cached, live.GetResourceVersion())
+	}
+	return live, nil
 }
 
 func (c *Client) readUncached(ctx context.Context) (client.Object, error) {
