@@ -33,6 +33,18 @@ func (m Manager) IsOneTime() bool {
 	return m.IsStandardKubectl() || slices.Contains(interactiveClients, program) || versionedKubectl.MatchString(program)
 }
 
+// IsKubectlBinary reports whether a manager has the name of a kubectl binary, with or without a version. Of the commands that write
+// under that name, only "rollout undo" changes a pod template.
+func (m Manager) IsKubectlBinary() bool {
+	program := strings.TrimSuffix(m.Name, ".exe")
+	return m.IsOneTime() && (program == "kubectl" || versionedKubectl.MatchString(program))
+}
+
+// IsOtherClient reports whether a manager is an interactive client other than kubectl. Its name does not tell an undo from an edit.
+func (m Manager) IsOtherClient() bool {
+	return m.IsOneTime() && slices.Contains(interactiveClients, strings.TrimSuffix(m.Name, ".exe"))
+}
+
 // IsHotfix reports whether a conflict with a manager comes from a hotfix: the manager is a one-time manager, or [ScaledToZero].
 func (m Manager) IsHotfix() bool { return m.IsOneTime() || m == ScaledToZero }
 

@@ -39,7 +39,7 @@ var Promises = []Promise{
 	}},
 	{Name: "a waiting release publishes nothing", IsBroken: Incident.publishesOldPods, Exceptions: []Exception{
 		{"under Yield, a conflict holds back no release", Incident.yields},
-		{"after the undo of an image, another hotfix ends the wait", Incident.hasHotfixAfterUndo},
+		{"after the undo of an image, a hotfix of the image ends the wait", Incident.hasImageHotfixAfterUndo},
 	}},
 	{Name: "no hotfix is called an undo", IsBroken: Incident.callsHotfixAnUndo, Exceptions: []Exception{
 		{"under Yield, the fields of an undone release stay out beside a later hotfix", Incident.yieldsAfterUndo},
@@ -221,7 +221,7 @@ func (i Incident) hasHotfixedImage() bool {
 	return image != i.Last().File.Image && slices.ContainsFunc(i.Steps, func(s Step) bool { return s.Request.Image == image })
 }
 
-func (i Incident) hasHotfixAfterUndo() bool {
+func (i Incident) hasImageHotfixAfterUndo() bool {
 	undo := slices.IndexFunc(i.Steps, func(s Step) bool { return s.Command == Undo && s.Sent.Pods.Image != s.File.Image })
-	return undo >= 0 && slices.ContainsFunc(i.Steps[undo:], func(s Step) bool { return s.Command == SetEnv || s.Command == SetImage })
+	return undo >= 0 && slices.ContainsFunc(i.Steps[undo:], func(s Step) bool { return s.Command == SetImage })
 }
