@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/rand"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
@@ -182,6 +183,39 @@ func TestCreateOnlyChildIsNeverChanged(t *testing.T) {
 			f.mustApplySet(later, o, "a=Unchanged")
 			f.wantSecretData(want)
 			f.mustApplySet(setOf(ssa.CreateOnly((*corev1ac.SecretApplyConfiguration)(nil))), ssa.Options{Prune: o.Prune}, "a=Deleted", "delete a")
+		})
+	}
+}
+
+func TestCreateOnlyChildFollowsTheAPIVersionOfItsOwner(t *testing.T) {
+	for name, view := range map[string]func(client.Object) error{
+		"with managedFields":    func(client.Object) error { return nil },
+		"without managedFields": func(object client.Object) error { object.SetManagedFields(nil); return nil },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFamily(t)
+			other := metav1.OwnerReference{APIVersion: "v1", Kind: "ServiceAccount", Name: f.owner.GetName(), UID: f.owner.GetUID()}
+			owner := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "example.com/v1beta1", "kind": "Widget"}}
+			owner.SetNamespace(f.owner.GetNamespace())
+			owner.SetName("owner")
+			f.create(rival, owner)
+			f.owner = owner
+			f.readThrough(view)
+			f.mustApplySet(setOf(ssa.CreateOnly(generated("data", "password", "earlier"))), ssa.Options{}, "a=Created", "apply a")
+			live := &corev1.Secret{ObjectMeta: f.meta("a", nil)}
+			f.edit(rival, live, func() { live.OwnerReferences = append(live.OwnerReferences, other) })
+			data := f.secretData()
+
+			owner.SetAPIVersion("example.com/v1")
+			later := setOf(ssa.CreateOnly(generated("data", "password", "token")))
+			f.mustApplySet(later, ssa.Options{}, "a=Configured", "apply a")
+			f.mustApplySet(later, ssa.Options{}, "a=Unchanged")
+			f.wantSecretData(data)
+			f.read(live)
+			want := []metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind()), other}
+			if diff := cmp.Diff(want, live.OwnerReferences); diff != "" {
+				t.Errorf("the owner references differ (-want +got):\n%s", diff)
+			}
 		})
 	}
 }
