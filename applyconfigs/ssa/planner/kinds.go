@@ -20,6 +20,8 @@ type kind struct {
 	hasPods bool
 	// dualStack: the API server appends the second IP family to .spec.ipFamilies and .spec.clusterIPs.
 	dualStack bool
+	// hasPolicyTypes: the API server derives an omitted .spec.policyTypes from .spec.egress.
+	hasPolicyTypes bool
 	// normalize rewrites write-only fields to the ones that the API server stores.
 	normalize func(content map[string]any)
 }
@@ -35,6 +37,7 @@ var kinds = map[schema.GroupKind]kind{
 		onlyForLoadBalancers("spec", "loadBalancerSourceRanges"),
 		onlyForLoadBalancers("metadata", "annotations", "service.beta.kubernetes.io/load-balancer-source-ranges"),
 	}},
+	{Group: "networking.k8s.io", Kind: "NetworkPolicy"}: {hasPolicyTypes: true},
 }
 
 func kindOf(intent *ownership.Intent) kind { return kinds[intent.GroupVersionKind().GroupKind()] }

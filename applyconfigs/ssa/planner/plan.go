@@ -249,5 +249,14 @@ func (s *liveState) addSteps(plan *Plan, exclusions []Exclusion) error {
 		}
 		return plan.useSingleDryRun(claimed)
 	}
+
+	// This step already has the whole effect of the plan, so it also serves as its dry run.
+	deriving, err := s.policyTypesSteps(target)
+	if err != nil {
+		return fmt.Errorf("planning the policy types: %w", err)
+	}
+	if len(deriving) > 0 {
+		plan.Steps = slices.Concat(claim, deriving, []*ownership.Intent{target})
+	}
 	return nil
 }

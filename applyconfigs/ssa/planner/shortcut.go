@@ -108,6 +108,8 @@ func hasDependentFields(kind kind, path fieldpath.Path) bool {
 		return true
 	case path.Equals(ipFamiliesPath), path.Equals(clusterIPsPath): // the API server may have extended these lists
 		return true
+	case kind.hasPolicyTypes && path.Equals(egressPath):
+		return true
 	case ptr.Deref(path[len(path)-1].FieldName, "") == nameField: // an unowned item may already have the new name
 		return true
 	}
