@@ -137,12 +137,13 @@ var _ = Describe("The import command", func() {
 			HaveField("Spec.Containers", ContainElement(HaveField("Env", ContainElement(corev1.EnvVar{Name: "STAKATER_DB_SECRET", Value: "friday"}))))))
 	})
 
-	It("lets the Service of kubectl create follow a new port in the printed file", func(ctx SpecContext) {
+	It("lets the Service of kubectl create target a new port of the printed file, and keeps the port of its clients", func(ctx SpecContext) {
 		mustKubectl(ctx, "create", "deployment", "web", "--image=a:1", "--port=3000")
 		mustKubectl(ctx, "create", "service", "clusterip", "web", "--tcp=3000:3000")
 		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
 		mustKubectl(ctx, "apply", "--filename="+writeFile(strings.Replace(file, " port: 3000\n", " port: 4000\n", 1)))
 		Eventually(ctx, theService).Should(HaveField("Spec.Ports", ConsistOf(HaveField("TargetPort.IntVal", BeEquivalentTo(4000)))))
+		Expect(servicePort(ctx)).To(BeEquivalentTo(3000))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
