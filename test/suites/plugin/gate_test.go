@@ -97,7 +97,8 @@ var _ = Describe("The advice of the gate", withControllers, func() {
 		scale(ctx, "kubectl", 6)
 		awaitConflicts(ctx)
 
-		_, edit := job.expectAdvice(ctx, "image: 'a:1'")
+		message, edit := job.expectAdvice(ctx, "image: 'a:1'")
+		Expect(message).NotTo(ContainSubstring("To discard"), "that would take the added pods away")
 		Expect(edit).To(Equal("replicas: 6"))
 		job.expectRelease(ctx, edit)
 		Expect(namedApp("web").workload(ctx)).To(Equal(workloadValues{Image: "a:1", Replicas: 6}))
