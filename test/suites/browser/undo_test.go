@@ -49,7 +49,7 @@ func undos(t *testing.T, w *world, browser context.Context) {
 
 	t.Run("the card has its command once, and History has none for the undone revision", func(t *testing.T) {
 		tab := visit(t, "shop/undone", `//section[@data-key="card"]//code[contains(., "rollback")]`, `//tr[@data-key="4"]`)
-		expect(t, tab, `String(document.body.innerText.match(/rollback undone --namespace/g).length)`, "1")
+		expect(t, tab, `String(document.body.innerText.match(/rollback undone --to-revision=4 /g).length)`, "1")
 		expect(t, tab, `String(document.querySelector(".history").innerText.match(/--to-revision=\d+/g))`, "--to-revision=1")
 		picture(t, tab, "undone")
 	})

@@ -403,10 +403,13 @@ var _ = Describe("While a release is undone,", withControllers, func() {
 		applySpec(ctx, withFields(badArguments, "podAnnotations: {attempt: '2'}"))
 		expectPods(ctx, isSynced, "a:1 --bad")
 
-		By("undoing again, and following status")
+		By("undoing again, and following status twice")
 		undoRollout(ctx)
 		expectPods(ctx, isUndone, "a:1")
-		pasteOnlyCommand(ctx, nextCommand(ctx))
-		expectPods(ctx, isSynced, "a:1")
+		remedy := nextCommand(ctx)
+		for range 2 {
+			pasteOnlyCommand(ctx, remedy)
+			expectPods(ctx, isSynced, "a:1")
+		}
 	})
 })

@@ -33,6 +33,9 @@ func syncOf(s *snapshot.State, conflicting []conflicts.Conflict, plans children.
 	}
 	sync.problem = syncObstacle(s, conflicting, plans, sync.message)
 	sync.isInSync = sync.problem == problem{}
+	if !sync.isInSync && meta.IsStatusConditionTrue(s.App.Status.Conditions, v1alpha1.ConditionSynced) {
+		sync.since = nil // that is the time of the last sync, and the problem has begun later
+	}
 	switch {
 	case sync.isInSync && sync.reason == v1alpha1.ReasonPaused:
 		sync.problem = problem{sync.reason, health.SeverityOf(sync.reason), sync.message}
