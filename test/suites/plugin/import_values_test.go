@@ -65,7 +65,7 @@ var _ = It("An import keeps the fields of a manifest that a policy sets too, and
 		Expect(file).NotTo(Or(ContainSubstring("sandbox"), ContainSubstring("dnsPolicy")))
 		app := &v1alpha1.Application{}
 		Expect(yaml.Unmarshal([]byte(file), app)).To(Succeed())
-		Expect(app.Spec.NodeSelector).To(Equal(map[string]string{"pool": "shop"}))
+		Expect(app.Spec.NodeSelector).To(Equal(v1alpha1.NodeSelector{"pool": "shop"}))
 		Expect(app.Spec.Tolerations).To(ConsistOf(corev1.Toleration{Key: "shop", Operator: corev1.TolerationOpExists}))
 	}
 	placePods(ctx)
