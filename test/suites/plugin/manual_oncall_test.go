@@ -36,6 +36,14 @@ var _ = Describe("The page for a person on call works as printed under its Role,
 		r.expectLastingImage(ctx, "shop:1.2")
 	})
 
+	It("going back after a release that has only removed a variable", func(ctx SpecContext) {
+		releaseWorkingRevision(ctx, "{image: 'shop:1.0', env: [{name: MODE, value: a}]}")
+		releaseWorkingRevision(ctx, "{image: 'shop:1.0'}")
+		r.follow(ctx, blocksOf(onCallPage, goingBackOnCall)[0])
+		expectPods(ctx, isSynced, "shop:1.0 MODE")
+		Eventually(ctx, theApplication).Should(HaveField("Status.Message", ContainSubstring("A hotfix has added")))
+	})
+
 	It("going back while the operator is down, and reverting the release", func(ctx SpecContext) {
 		r.release(ctx, "spec: {image: 'shop:1.0', replicas: 2}")
 		r.release(ctx, "spec: {image: 'shop:1.1'}")
