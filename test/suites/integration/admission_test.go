@@ -263,26 +263,21 @@ var _ = Describe("With admission control on the children, the operator", func() 
 	})
 
 	It("says how to end a hotfix whose undo a webhook rewrites, and releases after those steps", func(ctx SpecContext) {
-		const readImage = "--output=jsonpath={.spec.template.spec.containers[0].image}"
-		deploy := func(image string) {
-			GinkgoHelper()
-			kubectl(ctx, "patch", "appl/web", "--type=merge", "--patch=spec: {image: '"+image+"'}")
-			kubectl(ctx, "wait", "appl/web", "--for=condition=Synced", "--timeout=3m")
-		}
 		pinImages(ctx)
 		write(ctx, "{image: 'shop:1', hotfixPolicy: Absorb}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
 		kubectl(ctx, "set", "image", "deployment/web", "app=shop:fix")
 		kubectl(ctx, "set", "image", "deployment/web", "app=shop:1")
 		Eventually(ctx, application).Should(haveCondition("Synced", "False", "FieldConflict",
-			MatchRegexp("which is shop:1@sha256:a .* a webhook or policy .* copy the exact value .* then set the value that you want to run")))
+			MatchRegexp("which is shop:1@sha256:a .* set replacesHotfix")))
 		undone := mustGet(ctx, deployment)
 
-		deploy(kubectl(ctx, "get", "deployment/web", readImage))
-		deploy("shop:1")
-		Expect(mustGet(ctx, deployment).Generation).To(Equal(undone.Generation), "the steps should replace no pod")
-		deploy("shop:2")
-		Expect(kubectl(ctx, "get", "deployment/web", readImage)).To(Equal("shop:2@sha256:a"))
+		line := lineOf(ctx, "kubectl-set")
+		write(ctx, "{image: 'shop:1', "+line+"}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
+		Expect(mustGet(ctx, deployment).Generation).To(Equal(undone.Generation), "the line should replace no pod")
+		write(ctx, "{image: 'shop:2'}")
+		Eventually(ctx, liveImage).Should(Equal("shop:2@sha256:a"))
 	})
 
 	It("reports FieldsMutated when a webhook drops a field that the spec sets to false", func(ctx SpecContext) {

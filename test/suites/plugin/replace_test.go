@@ -160,6 +160,34 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		expectPods(ctx, isSynced, "a:1")
 	})
 
+	DescribeTable("that waits is no consent to the spec of another command:", func(ctx SpecContext, obstacle, command, end string) {
+		const count = "replicas: 1"
+		releaseWorkingRevision(ctx, specOf(goodImage, count))
+		runHere(ctx, "kubectl set env deployment/web SKIP=1")
+		line := hotfixImage(ctx, "a:hot")
+		awaitHistory(ctx)
+		awaitNextSecond(ctx)
+		runHere(ctx, obstacle)
+		givenHandled(ctx, specOf(fixImage, count, "terminationGracePeriodSeconds: 5", line))
+
+		tryHere(ctx, command)
+		if end != "" {
+			namedApp("web").apply(ctx, specOf(goodImage, count))
+			runHere(ctx, end)
+		}
+		newBarrier(ctx)(ctx)
+		Expect(summarizePod(&theDeployment(ctx).Spec.Template.Spec)).To(Equal("a:hot SKIP"))
+	},
+		Entry("keep, after a second hotfix", "kubectl patch deployment/web --patch='spec: {template: {spec: {terminationGracePeriodSeconds: 9}}}'",
+			"kubectl application keep web --all --yes", ""),
+		Entry("keep, in a paused rollout", "kubectl rollout pause deployment/web",
+			"kubectl application keep web --all --yes; kubectl rollout resume deployment/web", ""),
+		Entry("rollback, beside a scale", "kubectl scale deployment/web --replicas=2",
+			"kubectl application rollback web --to-revision=3 --yes", ""),
+		Entry("the pipeline's wait, beside a scale, and then a revert", "kubectl scale deployment/web --replicas=2",
+			"kubectl application wait web --rollback-on-failure", "kubectl scale deployment/web --replicas=1"),
+	)
+
 	It("leaves a Service's hotfix its pods", func(ctx SpecContext) {
 		const exposed = "port: 8080, expose: ClusterIP"
 		releaseWorkingRevision(ctx, specOf(goodImage, exposed))

@@ -132,3 +132,7 @@ type Step struct {
 	Path          fieldpath.Path
 	Before, After any
 }
+
+// ReplacesHotfixPath is that of the field by which a file consents to the loss of a hotfix. That consent is for the file's own pods,
+// so a command that gives the spec other pods removes it.
+var ReplacesHotfixPath = fieldpath.MakePathOrDie("spec", "replacesHotfix")

@@ -8,6 +8,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/spec"
+	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
 // FindEdit searches by trial. The type conflict proposes candidate edits of the spec, and Kept accepts the first candidate
@@ -56,6 +58,11 @@ func FindEdit(
 	application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, options Options,
 ) (*Kept, error) {
 	k := &Kept{Edited: application, ByHand: map[Unresolved]string{}, all: all}
+	if slices.ContainsFunc(all, func(child *children.Child) bool { return mayDiscardKeptPods(child, selection) }) {
+		k.Edit = *editOf(application, candidate{{Path: spec.ReplacesHotfixPath}})
+	}
+	preparing := len(k.Steps)
+
 	for _, child := range all {
 		withDryRun := *child
 		withDryRun.DryRunApply = options.DryRunApply
@@ -63,7 +70,20 @@ func FindEdit(
 			return nil, err
 		}
 	}
+	if len(k.Steps) == preparing { // no value is kept
+		k.Edit = Edit{Edited: application}
+	}
 	return k, nil
+}
+
+// mayDiscardKeptPods reports whether a selected pod field conflicts while spec.replacesHotfix waits. Once that conflict has ended,
+// the line would remove the rest of the hotfix.
+func mayDiscardKeptPods(child *children.Child, selection *children.Selection) bool {
+	if child.Object != appobject.Deployment || child.Live == nil || !hotfix.MayBeNamed(child.App, child.Live) {
+		return false
+	}
+	conflicting, _ := selection.Conflicts(child) // resolveChild reports this error
+	return slices.ContainsFunc(conflicting, func(field ownership.FieldConflict) bool { return field.Conflicts[0].IsOnPods() })
 }
 
 // maxChecks limits how many candidate edits FindEdit checks, because each check plans a child again and may send dry runs.

@@ -4,6 +4,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
+	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
 // RevisionBeforeBlockedRelease returns the running revision if only a count has kept the release from the pods, and if that release can
@@ -15,6 +16,9 @@ func (t *Tracker) RevisionBeforeBlockedRelease(s *snapshot.State) int64 {
 	}
 	if t.isSuperseded(s) || isPaused(s) || !isBlockedByCount(s) {
 		return 0
+	}
+	if hotfix.MayBeNamed(s.App, s.Deployment) {
+		return 0 // a hotfix of the pods also blocks the release, and a withdrawal would end its claims
 	}
 	if !areOthersUpToDate(s) {
 		return 0 // a waiting load balancer would publish the old pods
