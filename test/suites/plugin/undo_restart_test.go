@@ -6,6 +6,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 var _ = Describe("After Reloader has restarted the pods, a new load balancer", withControllers, func() {
@@ -21,7 +22,7 @@ var _ = Describe("After Reloader has restarted the pods, a new load balancer", w
 		reload(ctx, "1")
 		earlier := theDeployment(ctx).Spec.Template
 		releaseWorkingRevision(ctx, specOf(bad, private))
-		sendJSONPatch(ctx, manager, theDeployment(ctx), setAt("/spec/template", earlier))
+		sendJSONPatch(ctx, client.FieldOwner(manager), theDeployment(ctx), setAt("/spec/template", earlier))
 		reload(ctx, "2")
 		givenHandled(ctx, specOf(bad, public))
 		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
