@@ -188,6 +188,21 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 			"kubectl application wait web --rollback-on-failure", "kubectl scale deployment/web --replicas=1"),
 	)
 
+	It("lets the pipeline withdraw a later release, although the replaced hotfix still owns an annotation", func(ctx SpecContext) {
+		const count = "replicas: 1"
+		releaseWorkingRevision(ctx, specOf(goodImage, count))
+		edit(ctx, "kubectl-patch", theDeployment(ctx),
+			"{metadata: {annotations: {ticket: '7'}}, spec: {template: {spec: {containers: [{name: app, image: 'a:hot'}]}}}}")
+		line := printedLine(ctx, "")
+		releaseWorkingRevision(ctx, specOf(fixImage, count, line))
+		runHere(ctx, "kubectl scale deployment/web --replicas=2")
+		givenHandled(ctx, specOf("image: 'a:later'", count, line))
+
+		tryHere(ctx, "kubectl application wait web --rollback-on-failure")
+		runHere(ctx, "kubectl scale deployment/web --replicas=1")
+		expectPods(ctx, isSynced, "a:3")
+	})
+
 	It("leaves a Service's hotfix its pods", func(ctx SpecContext) {
 		const exposed = "port: 8080, expose: ClusterIP"
 		releaseWorkingRevision(ctx, specOf(goodImage, exposed))
