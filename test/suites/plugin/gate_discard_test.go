@@ -1,6 +1,8 @@
 package plugin
 
 import (
+	"strings"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 )
@@ -50,5 +52,20 @@ var _ = Describe("The gate offers to discard a hotfix that has set a password", 
 		job.expectRelease(ctx, "image: 'a:fix'")
 		expectPods(ctx, isSynced, "a:fix")
 		Expect(theService(ctx).Annotations).To(HaveKeyWithValue("hook", "next"))
+	})
+
+	It("in an annotation of the Service, and that publishes no load balancer that has waited", func(ctx SpecContext) {
+		const private = first + ", serviceAnnotations: {hook: none}"
+		job := newGatedJob(ctx, private)
+		mustKubectl(ctx, "annotate", "--overwrite", "service/web", "hook="+address)
+		awaitConflicts(ctx)
+		applyFile(ctx, clientSide, specOf(strings.Replace(private, "ClusterIP", "LoadBalancer", 1)))
+
+		stopped := job.try(ctx, "image: 'a:fix', serviceAnnotations: {hook: none}")
+		Expect(oneLine(stopped.stderr)).To(MatchRegexp("first apply the last file that went out.* To discard the hotfix of service/web"))
+		applyFile(ctx, clientSide, specOf(private))
+		mustKubectl(ctx, "annotate", "--overwrite", "service/web", "hook=none")
+		expectPods(ctx, isSynced, "a:1")
+		Expect(theService(ctx).Spec.Type).To(BeEquivalentTo("ClusterIP"))
 	})
 })
