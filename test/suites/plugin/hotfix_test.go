@@ -29,7 +29,7 @@ var _ = Describe("After a manual hotfix of the Deployment, the next spec change"
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:2", hotfixPolicy: Share}`)
 		Expect(syncedMessage(ctx)).To(And(
-			ContainSubstring(imageField+` of "kubectl-set"`), ContainSubstring("kubectl application take web --shared")))
+			ContainSubstring(imageField+` of "kubectl-set"`), MatchRegexp(lineOfFix.String())))
 		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(ContainSubstring("next change in the spec would conflict"))
 		shown := succeeds(ctx, "status", "web")
 		Expect(shown).To(And(ContainSubstring("would conflict: "+imageField), Not(ContainSubstring("is healthy"))))

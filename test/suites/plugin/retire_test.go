@@ -67,8 +67,9 @@ func expectRetired(ctx context.Context) {
 	Eventually(ctx, func() string {
 		return kubectl(ctx, "", "get", "appl,deployments,services,pods", "--selector=!job-name", "--output=name", "--namespace="+namespace).stdout
 	}).Should(BeEmpty())
-	check := blocksOf(retirePage, "## Check that the pods have ended")[0].Commands[0]
-	Expect(check.Missing(paste(ctx, strings.TrimSpace(check.Script)+" --namespace="+namespace).stderr)).To(BeEmpty())
+	check := scriptsOf(retirePage, "## Check that the pods have ended")[0]
+	checked := paste(ctx, strings.TrimSpace(check)+" --namespace="+namespace)
+	Expect(checked.code).To(BeZero(), checked.stderr)
 }
 
 // otherObjects are the objects that a chart has beside the Application web.

@@ -270,7 +270,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		}, "a:1"),
 	)
 
-	It("ends with helm rollback", func(ctx SpecContext) {
+	It("ends with the revert of the values under Helm", func(ctx SpecContext) {
 		h := copyChart(ctx, "testdata/undochart")
 		h.run(ctx, "", "helm install"+helmArguments)
 		awaitHistory(ctx)
@@ -279,9 +279,9 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		undoRollout(ctx)
 		expectPods(ctx, isUndone, "a:1")
 
-		Expect(theApplication(ctx).Status.Message).To(HaveSuffix("helm rollback"))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("revert all changes of the undone release in the manifest or Helm values"))
 		Expect(nextCommand(ctx)).To(BeEmpty())
-		h.run(ctx, "", "helm rollback shop 1 -n shop")
+		h.run(ctx, "", "helm upgrade"+helmArguments)
 		expectPods(ctx, isSynced, "a:1")
 		h.run(ctx, badArguments, "helm upgrade"+helmArguments)
 		expectPods(ctx, isSynced, "a:1 --bad")
