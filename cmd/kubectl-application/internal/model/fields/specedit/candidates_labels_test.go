@@ -8,7 +8,7 @@ func TestKeepingALabelOfOneChildLeavesTheOtherChildrenUnchanged(t *testing.T) {
 		blue    = exposed + "labels: {team: blue}"
 	)
 	red := []string{"blue", "red"}
-	checkHotfixes(t, map[string]hotfix{
+	checkHotfixes(t, map[string]hotfixCase{
 		"only child":                     {spec: "labels: {team: blue}", deployment: red, want: "labels: {team: red}"},
 		"all children":                   {spec: blue, deployment: red, service: red, want: exposed + "labels: {team: red}"},
 		"Service":                        {spec: blue, service: red, want: blue + ", serviceLabels: {team: red}"},
@@ -22,7 +22,7 @@ func TestKeepingALabelOfOneChildLeavesTheOtherChildrenUnchanged(t *testing.T) {
 }
 
 func TestKeepingALiveValueWritesItToItsShortField(t *testing.T) {
-	checkHotfixes(t, map[string]hotfix{
+	checkHotfixes(t, map[string]hotfixCase{
 		"Service's metadata": {
 			spec: "expose: ClusterIP, port: 80, serviceLabels: {a: blue}, serviceAnnotations: {b: blue}", service: []string{"blue", "red"},
 			want: "expose: ClusterIP, port: 80, serviceLabels: {a: red}, serviceAnnotations: {b: red}",

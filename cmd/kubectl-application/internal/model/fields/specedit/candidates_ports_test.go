@@ -28,8 +28,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// hotfix is a manual edit of an Application's children, and the spec that FindEdit must return for it.
-type hotfix struct {
+// hotfixCase is a manual edit of an Application's children, and the spec that FindEdit must return for it.
+type hotfixCase struct {
 	spec string
 	// deployment and service are pairs of old and new text in the child's JSON.
 	deployment, service []string
@@ -45,7 +45,7 @@ func withSpec(t *testing.T, fields string) *unstructured.Unstructured {
 	return object(t, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, uid: u}, spec: {image: a, "+fields+"}}")
 }
 
-func (h *hotfix) children(t *testing.T) (all []*children.Child) {
+func (h *hotfixCase) children(t *testing.T) (all []*children.Child) {
 	t.Helper()
 	app, err := kube.AsApplication(withSpec(t, h.spec))
 	must(t, err)
@@ -73,7 +73,7 @@ func (h *hotfix) children(t *testing.T) (all []*children.Child) {
 	return all
 }
 
-func checkHotfixes(t *testing.T, cases map[string]hotfix) {
+func checkHotfixes(t *testing.T, cases map[string]hotfixCase) {
 	t.Helper()
 	content, err := os.ReadFile("../../../cli/manifest/zz_generated.crd.yaml")
 	must(t, err)
@@ -113,7 +113,7 @@ func TestKeepingALivePortWritesItsShortFieldAndLeavesTheOtherChildUnchanged(t *t
 		return main + "additionalPorts: [{name: debug, port: 6060}, {" + entry + "}]"
 	}
 	pairs := func(texts ...string) []string { return texts }
-	checkHotfixes(t, map[string]hotfix{
+	checkHotfixes(t, map[string]hotfixCase{
 		"Service's number of the main port":                       {spec: main, service: pairs("8080", "80"), want: main + "servicePort: 80"},
 		"Service's number that equals spec.port":                  {spec: main + "servicePort: 70", service: pairs(":70", ":8080"), want: main},
 		"main port without a Service":                             {spec: "port: 8080", deployment: pairs("8080", "81"), want: "port: 81"},
