@@ -40,6 +40,8 @@ var invalidSpecs = []invalidSpec{
 		"spec.expose needs spec.port, or ports in spec.service.spec.ports, or a servicePort in spec.additionalPorts: set the port that the Service should expose, or remove spec.expose"},
 	{"servicePort is set without port", "expose: ClusterIP, service: {}, servicePort: 80",
 		"spec.servicePort needs spec.expose and spec.port: it is the port of the Service that forwards to spec.port; set both, or remove spec.servicePort"},
+	{"replacesHotfix has a fraction of a second", "replacesHotfix: '2027-01-09T03:12:45.5Z'",
+		"spec.replacesHotfix must be the time that status.message prints, such as 2027-01-09T03:12:45Z"},
 	{"portName is set without port", "portName: http", "spec.portName needs spec.port: set spec.port, or remove spec.portName"},
 	{"protocol is set without port", "protocol: UDP",
 		"spec.protocol needs spec.port: set spec.port, or remove spec.protocol"},
