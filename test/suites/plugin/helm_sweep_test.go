@@ -168,7 +168,8 @@ func (c *sweptCase) play(ctx SpecContext) {
 	unrelated.argument = "unrelated"
 	r := c.deployApplication(ctx, h, unrelated)
 	c.deployPlain(ctx, h, unrelated)
-	Expect(c.live(ctx, "plain") == "2").To(Equal(c.tool.protectsPlain), "whether the plain Deployment still has the hotfix")
+	hasHotfix := c.live(ctx, "plain") == "2"
+	Expect(hasHotfix).To(Equal(c.tool.protectsPlain), "whether the plain Deployment still has the hotfix")
 	switch {
 	case !c.command.keeps:
 		Expect(r.code).To(BeZero(), r.stderr)
