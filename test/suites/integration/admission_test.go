@@ -276,7 +276,7 @@ var _ = Describe("With admission control on the children, the operator", func() 
 		write(ctx, "{image: 'shop:1', "+line+"}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
 		Expect(mustGet(ctx, deployment).Generation).To(Equal(undone.Generation), "the line should replace no pod")
-		write(ctx, "{image: 'shop:2'}")
+		write(ctx, "{image: 'shop:2', "+line+"}") // no apply has been needed yet, so the claim is still there
 		Eventually(ctx, liveImage).Should(Equal("shop:2@sha256:a"))
 	})
 
