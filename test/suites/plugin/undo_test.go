@@ -273,6 +273,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 	It("ends with the revert of the values under Helm", func(ctx SpecContext) {
 		h := copyChart(ctx, "testdata/undochart")
 		h.run(ctx, "", "helm install"+helmArguments)
+		Eventually(ctx, syncedReason).Should(Equal(isSynced))
 		awaitHistory(ctx)
 		h.run(ctx, badArguments, "helm upgrade"+helmArguments)
 		expectPods(ctx, isSynced, "a:1 --bad")
@@ -281,7 +282,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("revert all changes of the undone release in the manifest or Helm values"))
 		Expect(nextCommand(ctx)).To(BeEmpty())
-		h.run(ctx, "", "helm upgrade"+helmArguments)
+		h.run(ctx, "", "helm upgrade"+helmArguments+" --reset-values")
 		expectPods(ctx, isSynced, "a:1")
 		h.run(ctx, badArguments, "helm upgrade"+helmArguments)
 		expectPods(ctx, isSynced, "a:1 --bad")
