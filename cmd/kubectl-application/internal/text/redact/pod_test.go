@@ -18,7 +18,7 @@ func podOf(container corev1.Container, values ...string) *redact.Pod {
 	return &redact.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{container}}}
 }
 
-// expectStartError checks what stays of a runtime's message, and that hiding it again changes nothing.
+// expectStartError checks the visible part of a runtime's message, and that hiding it again changes nothing.
 func expectStartError(t *testing.T, pod *redact.Pod, message, want string) {
 	t.Helper()
 	if got := pod.Termination("main", "StartError", message); got != want {
