@@ -31,6 +31,19 @@ var _ = Describe("After Reloader has restarted the pods, a new load balancer", w
 		Entry("the undo of an argument by kubectl", "kubectl", goodImage+", args: [--plain]", goodImage+", args: [--login]"),
 	)
 
+	It("does not wait after a later undo from one hotfix of a variable to another", func(ctx SpecContext) {
+		const env = "env: [{name: MODE, value: spec}]"
+		releaseWorkingRevision(ctx, specOf(goodImage, env, private))
+		releaseWorkingRevision(ctx, specOf(fixImage, env, private))
+		reload(ctx, "1")
+		awaitNextSecond(ctx)
+		for _, command := range []string{"set env deployment/web MODE=first", "set env deployment/web MODE=second", "rollout undo deployment/web", "rollout restart deployment/web"} {
+			runHere(ctx, "kubectl "+command+" && kubectl rollout status deployment/web")
+		}
+		givenHandled(ctx, specOf(fixImage, env, public))
+		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeLoadBalancer))
+	})
+
 	It("does not wait beside a hotfix by k9s", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, specOf(goodImage, private))
 		releaseWorkingRevision(ctx, specOf(fixImage, private))
