@@ -204,7 +204,7 @@ var _ = Describe("The evidence of a failed release", withControllers, func() {
 })
 
 var _ = Describe("A release that succeeds", withControllers, func() {
-	It("warns of a patched field that no release removes, but not of a restart or an autoscaler", func(ctx SpecContext) {
+	It("warns of a patched field that an ordinary release leaves, but not of a restart or an autoscaler", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: a:1, readinessProbe: {tcpSocket: {port: 80}}}")
 		mustKubectl(ctx, "rollout", "restart", "deployment/web")
 		scale(ctx, "kube-controller-manager", 2)

@@ -62,7 +62,7 @@ func LeftoverWarning(target shell.Target, s *snapshot.State, child *children.Chi
 	if len(parts) == 0 || s.HasUnknownFields {
 		return nil
 	}
-	format := "%s has fields that are not in the spec, and that no release removes: %s."
+	format := "%s has fields that are not in the spec, and that an ordinary release leaves: %s."
 	if !metav1.IsControlledBy(child.Live, s.App) { // an adoption removes some, such as a replaced port
 		format = "%s has fields that are not in the spec, and that may stay: %s."
 	}
