@@ -65,6 +65,13 @@ func RemedyOfShared(offer hotfix.Offer, speller Speller) string {
 	return "To change them, " + setLine(offer, "the spec of that release", speller)
 }
 
+// UpgradeFirst precedes each step that ends the claim on a value which the plugin's keep command may have copied into the spec.
+// No object shows whether Helm's values have it too, and until they do, only that claim protects it.
+func UpgradeFirst(app *v1alpha1.Application) string {
+	isUpgradedByHand := fieldmanager.IsInHelmRelease(app) && fieldmanager.OfGitOpsTool(app) == ""
+	return when(isUpgradedByHand, "If no Helm upgrade with their live values has passed yet, run one first")
+}
+
 // RevertOfUndo follows a condition. An earlier manifest or Helm revision would also take back later changes, such as a count, a stop,
 // or another service's release. And the undone release may have committed a hotfix, such as more memory, which the earlier pods have too.
 func RevertOfUndo(app *v1alpha1.Application, isEntranceWaiting bool) string {

@@ -162,6 +162,11 @@ func (c *sweptCase) play(ctx SpecContext) {
 	printed := pluginWithInput(ctx, c.command.replies, strings.Fields(c.command.arguments)...)
 	Expect(printed.code).To(BeZero(), printed.stderr)
 	Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+	if c.command.keeps && c.hotfix.name != hotfixOfCount.name && strings.HasPrefix(c.tool.command, sweptUpgrade) {
+		for _, screen := range []string{syncedMessage(ctx), oneLine(statusText(ctx))} {
+			Expect(screen).To(MatchRegexp(`run one first\. To change them, set replacesHotfix`))
+		}
+	}
 
 	By("releasing an unrelated change, from a file that lacks the hotfix")
 	unrelated := file
