@@ -144,13 +144,7 @@ func (c hotfixCase) input(t *testing.T) childplan.Input {
 	before := inputFor(t, c.before)
 	server := fieldserver.New(before.Types, desired.DeploymentKind.GroupVersionKind)
 	check(t, server.ApplyObject(v1alpha1.FieldManager, before.Intent.Object()))
-	check(t, server.Update(manager, func(content map[string]any) {
-		var patch strategicpatch.JSONMap
-		check(t, yaml.Unmarshal([]byte("spec: {"+c.patch+"}"), &patch))
-		patched, err := strategicpatch.StrategicMergeMapPatch(content, patch, appsv1.Deployment{})
-		check(t, err)
-		content["spec"] = patched["spec"]
-	}))
+	check(t, server.Update(manager, patchSpec(t, c.patch)))
 	if c.copied != "" {
 		check(t, server.ApplyObject(v1alpha1.FieldManager, inputFor(t, c.copied).Intent.Object()))
 	}
@@ -169,6 +163,18 @@ func (c hotfixCase) input(t *testing.T) childplan.Input {
 	in.Live = live
 	in.RetiredScaler = c.hasRetiredScaler
 	return in
+}
+
+// patchSpec returns the edit of a Deployment that a strategic merge patch of its spec makes.
+func patchSpec(t *testing.T, fields string) func(map[string]any) {
+	t.Helper()
+	return func(content map[string]any) {
+		var patch strategicpatch.JSONMap
+		check(t, yaml.Unmarshal([]byte("spec: {"+fields+"}"), &patch))
+		patched, err := strategicpatch.StrategicMergeMapPatch(content, patch, appsv1.Deployment{})
+		check(t, err)
+		content["spec"] = patched["spec"]
+	}
 }
 
 func inputFor(t *testing.T, fields string) childplan.Input {

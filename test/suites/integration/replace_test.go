@@ -15,6 +15,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // lineOf returns the line of a spec with the time of a manager's entry in the Deployment.
@@ -140,7 +141,7 @@ var _ = Describe("spec.replacesHotfix", func() {
 		Expect(podSpec(ctx).Containers[0].Env).To(ConsistOf(HaveField("Value", "plain")))
 	})
 
-	It("leaves the hotfix protected if a policy denies the fix", func(ctx SpecContext) {
+	It("leaves the hotfix protected if a policy denies the fix", suite.Core, func(ctx SpecContext) {
 		line := givenHotfix(ctx)
 		addPolicy(ctx, "Validating", `
   validations: [{expression: "object.spec.template.spec.containers[0].image in ['a:1', 'a:hot']", message: unsigned, reason: Forbidden}]`)
