@@ -36,7 +36,7 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 		for _, spec := range []string{"{image: a:2, hotfixPolicy: Share}", absorbing("image: a:2")} {
 			givenHandled(ctx, spec)
 			Expect(theContainer(ctx).Image).To(Equal("a:fix"))
-			Expect(syncedMessage(ctx)).To(ContainSubstring("and the Application's manifest or Helm values"))
+			Expect(syncedMessage(ctx)).To(ContainSubstring("To keep a value, put it into the manifest"))
 		}
 		givenSynced(ctx, absorbing("image: a:fix"))
 		expectNextRelease(ctx, "")

@@ -17,8 +17,8 @@ var _ = Describe("The advice on a hotfix", func() {
 		awaitConflicts(ctx)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(advice))
 	},
-		Entry("is to commit if Argo CD has applied it", "argocd-controller", "and the Application in Git"),
-		Entry("is to edit the values if Helm has applied it", "helm", "and the Application's manifest or Helm values"),
+		Entry("is to commit if Argo CD has applied it", "argocd-controller", "Change the Application only in Git"),
+		Entry("is to edit the manifest if Helm has applied it", "helm", "(the Application has a:1). To keep a value, put it into the manifest"),
 	)
 
 	DescribeTable("names the whole part to remove, and the release then goes out:", func(ctx SpecContext, fields, hotfix, part, removal string) {
@@ -41,17 +41,17 @@ var _ = Describe("The advice on a hotfix", func() {
 			"volumeMounts: [{name: data, mountPath: /data}]", `volumeMounts[mountPath="/data"]`, "volumeMounts: null"),
 	)
 
-	DescribeTable("appears on the Deployment, and names the manager and the remedy", func(ctx SpecContext, manager string) {
+	DescribeTable("appears on the Deployment, and names the manager and the remedy", func(ctx SpecContext, manager, remedy string) {
 		givenSynced(ctx, "{image: a:1}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:fix", "--field-manager="+manager)
 		Eventually(func() string { return kubectl(ctx, "", "describe", "deployment/web", "--namespace="+namespace).stdout }).Should(And(
 			MatchRegexp(`Releases are blocked: in Deployment web, .*"%s"`, manager),
-			ContainSubstring("the Application's manifest"),
+			ContainSubstring(remedy),
 			ContainSubstring("kubectl application resolve web"),
 			Not(ContainSubstring("not updated"))))
 	},
-		Entry("after kubectl set image", "kubectl-set"),
-		Entry("after an edit in an unknown dashboard", "console"),
+		Entry("after kubectl set image", "kubectl-set", "set replacesHotfix"),
+		Entry("after an edit in an unknown dashboard", "console", "the Application's manifest"),
 	)
 
 	DescribeTable("starts no pod of a release that was scaled to zero, if the user", withControllers, func(ctx SpecContext, restart func(context.Context)) {
