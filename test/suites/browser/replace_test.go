@@ -39,8 +39,8 @@ func fixes(t *testing.T, w *world, browser context.Context) {
 			picture(t, tab, "line-after-"+c.name)
 			card := evaluate[string](t, tab, `document.querySelector(".card").innerText`)
 			lines := lineOfFix.FindAllString(card, -1)
-			if len(lines) != 1 {
-				t.Fatalf("the card should have the line once:\n%s", card)
+			if len(lines) != 2 || lines[0] != lines[1] {
+				t.Fatalf("the card should have the same line in its advice and for copying:\n%s", card)
 			}
 
 			w.apply(t, "fixed", "{image: '"+c.fix+"', replicas: 1, "+lines[0]+"}")
