@@ -58,26 +58,32 @@ var _ = It("An import keeps the fields of a manifest that a policy sets too, and
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
   spec: {priorityClassName: high, nodeSelector: {pool: shop}, tolerations: [{key: shop, operator: Exists}], dnsPolicy: ClusterFirst,
     containers: [{name: app, image: 'a:1'}]}}}}`
-	expectValuesOfManifest := func(args ...string) {
+	expectValuesOfManifest := func(nodeSelector v1alpha1.NodeSelector, args ...string) {
 		GinkgoHelper()
 		file := succeeds(ctx, args...)
 		Expect(file).To(ContainSubstring("priorityClassName: high"))
 		Expect(file).NotTo(Or(ContainSubstring("sandbox"), ContainSubstring("dnsPolicy")))
 		app := &v1alpha1.Application{}
 		Expect(yaml.Unmarshal([]byte(file), app)).To(Succeed())
-		Expect(app.Spec.NodeSelector).To(Equal(v1alpha1.NodeSelector{"pool": "shop"}))
+		Expect(app.Spec.NodeSelector).To(Equal(nodeSelector))
 		Expect(app.Spec.Tolerations).To(ConsistOf(corev1.Toleration{Key: "shop", Operator: corev1.TolerationOpExists}))
 	}
 	placePods(ctx)
 
 	By("importing the file")
-	expectValuesOfManifest("import", "--filename="+writeFile(original), "--dry-run=server")
+	expectValuesOfManifest(v1alpha1.NodeSelector{"pool": "shop"}, "import", "--filename="+writeFile(original), "--dry-run=server")
 
-	By("importing the applied Deployment")
+	By("importing the applied Deployment, with whose whole nodeSelector the manifest's entry would conflict")
 	kubectlInNamespace(ctx, original, "apply", "--filename=-")
-	expectValuesOfManifest("import", "web")
+	expectValuesOfManifest(nil, "import", "web")
 
 	By("importing a saved copy of that Deployment")
 	saved := kubectlInNamespace(ctx, "", "get", "deployment/web", "--output=yaml")
-	expectValuesOfManifest("import", "--filename="+writeFile(saved), "--dry-run=server")
+	expectValuesOfManifest(nil, "import", "--filename="+writeFile(saved), "--dry-run=server")
+
+	By("adopting that Deployment, and releasing another image")
+	file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+	kubectlInNamespace(ctx, strings.Replace(file, "image: a:1", "image: a:2", 1), "apply", "--filename=-")
+	Eventually(ctx, theContainer).Should(HaveField("Image", "a:2"))
+	Expect(theDeployment(ctx).Spec.Template.Spec.NodeSelector).To(Equal(map[string]string{"pool": "shop", "zone": "a"}))
 })
