@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/rand"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -187,6 +188,43 @@ func TestCreateOnlyChildIsNeverChanged(t *testing.T) {
 	}
 }
 
+// useBetaOwner replaces the owner with one whose kind has a later API version.
+func (f *family) useBetaOwner() *unstructured.Unstructured {
+	f.t.Helper()
+	owner := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "example.com/v1beta1", "kind": "Widget"}}
+	owner.SetNamespace(f.owner.GetNamespace())
+	owner.SetName("owner")
+	f.create(rival, owner)
+	f.owner = owner
+	return owner
+}
+
+func TestCreateOnlyChildWhoseReferenceCannotBeRenewedBlocksNothing(t *testing.T) {
+	for name, prevent := range map[string]func(*family, *corev1.Secret){
+		"a shared reference": func(f *family, live *corev1.Secret) {
+			reference := live.OwnerReferences[0]
+			shared := corev1ac.Secret(live.Name, live.Namespace).WithOwnerReferences(metav1ac.OwnerReference().
+				WithAPIVersion(reference.APIVersion).WithKind(reference.Kind).WithName(reference.Name).WithUID(reference.UID).
+				WithController(true).WithBlockOwnerDeletion(true))
+			f.must(admin.Apply(f.t.Context(), shared, client.FieldOwner(rival)))
+		},
+		"stripped data": func(f *family, _ *corev1.Secret) {
+			f.readThrough(func(object client.Object) error { object.(*corev1.Secret).Data = nil; return nil })
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFamily(t)
+			owner := f.useBetaOwner()
+			children := setOf(ssa.CreateOnly(generated("data", "password")))
+			live := f.mustApplySet(children, ssa.Options{}, "a=Created", "apply a").Children[0].Object.(*corev1.Secret)
+			prevent(f, live)
+
+			owner.SetAPIVersion("example.com/v1")
+			f.mustApplySet(children, ssa.Options{}, "a=Unchanged")
+		})
+	}
+}
+
 func TestCreateOnlyChildFollowsTheAPIVersionOfItsOwner(t *testing.T) {
 	for name, view := range map[string]func(client.Object) error{
 		"with managedFields":    func(client.Object) error { return nil },
@@ -195,11 +233,7 @@ func TestCreateOnlyChildFollowsTheAPIVersionOfItsOwner(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFamily(t)
 			other := metav1.OwnerReference{APIVersion: "v1", Kind: "ServiceAccount", Name: f.owner.GetName(), UID: f.owner.GetUID()}
-			owner := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "example.com/v1beta1", "kind": "Widget"}}
-			owner.SetNamespace(f.owner.GetNamespace())
-			owner.SetName("owner")
-			f.create(rival, owner)
-			f.owner = owner
+			owner := f.useBetaOwner()
 			f.readThrough(view)
 			f.mustApplySet(setOf(ssa.CreateOnly(generated("data", "password", "earlier"))), ssa.Options{}, "a=Created", "apply a")
 			live := &corev1.Secret{ObjectMeta: f.meta("a", nil)}
