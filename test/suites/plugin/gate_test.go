@@ -137,8 +137,7 @@ var _ = Describe("The advice of the gate", withControllers, func() {
 
 		stopped := job.try(ctx, "image: 'a:fix'")
 		Expect(stopped.code).NotTo(BeZero())
-		pasteOnlyCommand(ctx, stopped.stderr)
-		job.expectRelease(ctx, "image: 'a:fix'")
+		job.expectRelease(ctx, "image: 'a:fix', "+lineIn(oneLine(stopped.stderr)))
 	})
 })
 

@@ -62,7 +62,7 @@ var _ = Describe("While the Deployment is scaled to zero,", withControllers, fun
 		stop(ctx)
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
 		givenHandled(ctx, release)
-		Eventually(ctx, syncedMessage).Should(And(HavePrefix("Releases are blocked"), ContainSubstring("first end the other conflicts")))
+		Eventually(ctx, syncedMessage).Should(And(HavePrefix("Releases are blocked"), ContainSubstring("The conflict on the pods must end first")))
 		Expect(theContainer(ctx).Image).To(Equal("a:hotfix"))
 	})
 
