@@ -4,6 +4,7 @@ import (
 	"context"
 	"html"
 	"slices"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -36,7 +37,7 @@ var _ = Describe("A field that a hotfix has added", func() {
 
 		for name, text := range textsBeforeDecision(ctx) {
 			Expect(text).To(nameVariable(), name)
-			Expect(text).To(MatchRegexp(`(?i)put (them|it) into \w+ manifest.*, or remove (them|it)`), name)
+			Expect(text).To(MatchRegexp(`(?i)put (them|it) into \w+ manifest.*(, or remove (them|it)|also discards these live values.*SKIP)`), name)
 			Expect(text).NotTo(MatchRegexp("secret-value|restartedAt|STAKATER|mesh"), name)
 		}
 		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(
@@ -85,12 +86,13 @@ var _ = Describe("A field that a hotfix has added", func() {
 		Eventually(ctx, theApplication).Should(HaveField("Status.Message", Not(ContainSubstring("hotfix"))))
 	})
 
-	It("is named once under Yield, beside the command that removes it", func(ctx SpecContext) {
+	It("is named once under Yield, apart from the line and the command that remove it", func(ctx SpecContext) {
 		givenHotfix(ctx, before+", conflictPolicy: Yield")
 		screen, removal, _ := strings.Cut(statusText(ctx), "take web --remove")
 		Expect(removal).To(ContainSubstring(addedVariable))
+		discardedByLine := regexp.MustCompile(`That also discards these live values.*?SKIP`)
 		for _, text := range []string{screen, syncedMessage(ctx)} {
-			_, rest, isNamed := strings.Cut(text, "SKIP")
+			_, rest, isNamed := strings.Cut(discardedByLine.ReplaceAllString(oneLine(text), ""), "SKIP")
 			Expect(isNamed).To(BeTrue(), text)
 			Expect(rest).NotTo(ContainSubstring("SKIP"))
 		}
