@@ -3,8 +3,8 @@ package plugin
 import (
 	"context"
 	"html"
-	"slices"
 	"regexp"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"

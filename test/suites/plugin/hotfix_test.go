@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 func managersOf(object client.Object) (names []string) {
@@ -240,4 +241,14 @@ var _ = Describe("A controller that keeps rewriting a field", func() {
 			Expect(env.MergeYAML(ctx, "downscaler", theDeployment(ctx), fmt.Sprintf("{spec: {replicas: %d}}", 3*round))).To(Succeed())
 		}),
 	)
+})
+
+var _ = It("Under Share, a kept hotfix outlasts a file that lacks it", suite.Core, func(ctx SpecContext) {
+	givenSynced(ctx, `{image: "a:1", hotfixPolicy: Share}`)
+	hotfix(ctx)
+	succeeds(ctx, "keep", "web", "--all", "--yes")
+	Eventually(ctx, synced).Should(BeEquivalentTo("True"))
+
+	givenHandled(ctx, `{image: "a:1", args: [unrelated], hotfixPolicy: Share}`)
+	Expect(theContainer(ctx).Image).To(Equal("a:2"))
 })
