@@ -7,6 +7,8 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/controllers/childplan"
 )
 
 var _ = Describe("After Reloader has restarted the pods, a new load balancer", withControllers, func() {
@@ -26,6 +28,15 @@ var _ = Describe("After Reloader has restarted the pods, a new load balancer", w
 		reload(ctx, "2")
 		givenHandled(ctx, specOf(bad, public))
 		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
+
+		By("showing that wait in the record, which is all that an operator reads after a downgrade")
+		Eventually(ctx, func() bool {
+			return childplan.ReportedReleases(theApplication(ctx)).HasGoneBack(theDeployment(ctx))
+		}).Should(BeTrue())
+
+		By("publishing the running pods once the manifest has them")
+		givenHandled(ctx, specOf(good, public))
+		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeLoadBalancer))
 	},
 		Entry("the undo of an image by k9s", "k9s", goodImage, fixImage),
 		Entry("the undo of an argument by kubectl", "kubectl", goodImage+", args: [--plain]", goodImage+", args: [--login]"),
