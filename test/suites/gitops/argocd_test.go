@@ -57,8 +57,8 @@ func (s argoSync) sync(j *journey, manifests string) error {
 	var previous []*unstructured.Unstructured
 	for _, wave := range inWaves(applied) {
 		for _, object := range previous {
-			if j.finalHealth(object) != "Healthy" {
-				return fmt.Errorf("%s %s is Degraded", object.GetKind(), object.GetName())
+			if err := j.awaitHealth(object); err != nil {
+				return err
 			}
 		}
 		s.apply(j, wave)
@@ -88,14 +88,25 @@ func (s argoSync) apply(j *journey, objects []*unstructured.Unstructured) {
 	j.apply(text, "--field-manager="+argoManager, fmt.Sprint("--server-side=", s.serverSide), fmt.Sprint("--force-conflicts=", s.serverSide))
 }
 
-// finalHealth waits until an object is Healthy or Degraded.
-func (j *journey) finalHealth(manifest *unstructured.Unstructured) (health string) {
+// degradedError has the version of an object that has failed a sync.
+type degradedError struct{ object *unstructured.Unstructured }
+
+func (e degradedError) Error() string {
+	return fmt.Sprintf("%s %s is Degraded", e.object.GetKind(), e.object.GetName())
+}
+
+// awaitHealth waits until an object is Healthy or Degraded, and returns a degradedError for the latter.
+func (j *journey) awaitHealth(manifest *unstructured.Unstructured) error {
 	j.t.Helper()
+	var object *unstructured.Unstructured
 	j.Eventually(func() string {
-		health = j.healthOf(live(j.t.Context(), j.WithT, j.env.Client, manifest))
-		return health
+		object = live(j.t.Context(), j.WithT, j.env.Client, manifest)
+		return j.healthOf(object)
 	}).Should(BeElementOf("Healthy", "Degraded"))
-	return health
+	if j.healthOf(object) == "Degraded" {
+		return degradedError{object}
+	}
+	return nil
 }
 
 // healthOf assesses a live object. Argo CD treats a kind without a health check as healthy.

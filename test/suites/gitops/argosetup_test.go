@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"errors"
 	"path"
 	"slices"
 	"strings"
@@ -79,8 +80,13 @@ func (j *journey) configureArgoCDsApplication() {
 // expectFailedReleaseToHoldJob syncs a commit whose rollout fails, and which has a Job in a later wave.
 func (s argoSync) expectFailedReleaseToHoldJob(j *journey, manifests string) {
 	j.t.Helper()
-	j.Expect(s.sync(j, j.withFailingImage(manifests)+laterJob)).To(MatchError(MatchRegexp(`web\S* is Degraded`)))
-	j.Expect(j.kubectl("get", "deployments", "--output=jsonpath={..conditions[*].reason}")).To(ContainSubstring("ProgressDeadlineExceeded"))
+	err := s.sync(j, j.withFailingImage(manifests)+laterJob)
+	j.Expect(err).To(MatchError(MatchRegexp(`web\S* is Degraded`)))
+
+	// Do not read the reason again: a pod that is counted after the deadline is progress, which clears that reason for a second.
+	degraded, _ := errors.AsType[degradedError](err)
+	j.Expect(degraded.object.Object["status"]).
+		To(HaveKeyWithValue("conditions", ContainElement(HaveKeyWithValue("reason", "ProgressDeadlineExceeded"))))
 	j.Expect(j.uids("jobs")).To(BeEmpty())
 }
 
