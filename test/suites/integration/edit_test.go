@@ -73,10 +73,10 @@ var _ = Describe("An edited Application", suite.Core, func() {
 
 		By("switching types after another manager has set the node port and the traffic policy")
 		expose(corev1.ServiceTypeNodePort)
-		edit(ctx, "network-team", serviceStub(), "{spec: {externalTrafficPolicy: Local, ports: [{port: 8080, nodePort: 30123}]}}")
+		edit(ctx, "network-team", serviceStub(), "{spec: {externalTrafficPolicy: Local, ports: [{port: 8080, nodePort: 30023}]}}")
 		balanced := expose(corev1.ServiceTypeLoadBalancer)
 		Expect(balanced.Spec.ExternalTrafficPolicy).To(Equal(corev1.ServiceExternalTrafficPolicyLocal))
-		Expect(balanced.Spec.Ports[0].NodePort).To(BeEquivalentTo(30123))
+		Expect(balanced.Spec.Ports[0].NodePort).To(BeEquivalentTo(30023))
 		Expect(expose(corev1.ServiceTypeClusterIP).UID).To(Equal(first.UID))
 	})
 

@@ -87,8 +87,8 @@ var _ = Describe("A Service that is customized by spec.service", func() {
 	It("switches between all types, keeps its cluster IP, and needs no further writes after each switch", func(ctx SpecContext) {
 		partials := map[string]string{
 			"ClusterIP":    "metadata: {annotations: {example.com/pool: a}}, spec: {sessionAffinity: ClientIP, ports: [{name: more, port: 9090}]}",
-			"NodePort":     "spec: {externalTrafficPolicy: Local, ports: [{name: more, port: 9090}, {port: 8080, nodePort: 30457}]}",
-			"LoadBalancer": "spec: {externalTrafficPolicy: Local, loadBalancerSourceRanges: [192.0.2.0/24], ports: [{name: more, port: 9090}, {port: 8080, nodePort: 30457}]}",
+			"NodePort":     "spec: {externalTrafficPolicy: Local, ports: [{name: more, port: 9090}, {port: 8080, nodePort: 30045}]}",
+			"LoadBalancer": "spec: {externalTrafficPolicy: Local, loadBalancerSourceRanges: [192.0.2.0/24], ports: [{name: more, port: 9090}, {port: 8080, nodePort: 30045}]}",
 		}
 		address := ""
 		for _, expose := range []string{"ClusterIP", "NodePort", "LoadBalancer", "ClusterIP", "LoadBalancer", "NodePort", "ClusterIP"} {
@@ -101,7 +101,7 @@ var _ = Describe("A Service that is customized by spec.service", func() {
 				Expect(live.Spec.Ports).To(HaveEach(HaveField("NodePort", BeZero())))
 				Expect(live.Spec.ExternalTrafficPolicy).To(BeEmpty())
 			} else {
-				Expect(live.Spec.Ports).To(ContainElement(HaveField("NodePort", BeEquivalentTo(30457))))
+				Expect(live.Spec.Ports).To(ContainElement(HaveField("NodePort", BeEquivalentTo(30045))))
 				Expect(live.Spec.ExternalTrafficPolicy).To(Equal(corev1.ServiceExternalTrafficPolicyLocal))
 				Expect(live.Spec.SessionAffinity).To(Equal(corev1.ServiceAffinityNone))
 			}

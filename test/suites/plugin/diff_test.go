@@ -76,7 +76,7 @@ var _ = Describe("The diff command", suite.Core, func() {
 			`released: `+modeField+" is removed\n", "\n-        - name: MODE\n"),
 		Entry("a strategy type that excludes the defaulted rollingUpdate", ourSpec, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, deployment: {spec: {strategy: {type: Recreate}}}", 1),
 			"\n-  replicas: 2\n+  replicas: 3\n", "\n-    rollingUpdate:\n", "\n+    type: Recreate\n"),
-		Entry("removing a node port, which the API server then allocates", "{image: a, port: 80, expose: NodePort, nodePort: 30123}",
+		Entry("removing a node port, which the API server then allocates", "{image: a, port: 80, expose: NodePort, nodePort: 30023}",
 			"{image: a, port: 81, portName: http, expose: NodePort, servicePort: 80}", ".nodePort is allocated by the API server\n", "not: falls back", "not: +    nodePort"),
 		Entry("removing a field that the API server then defaults", strings.Replace(ourSpec, "replicas", "imagePullPolicy: Never, replicas", 1), ourSpec,
 			`imagePullPolicy falls back to the API server's default: "IfNotPresent"`, "\n-        imagePullPolicy: Never\n+        imagePullPolicy: IfNotPresent\n"),

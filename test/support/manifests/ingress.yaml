@@ -66,4 +66,4 @@ spec:
   selector: {app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/component: controller}
   ports:
   - {name: http, port: 80, protocol: TCP, targetPort: http, appProtocol: http, nodePort: 30080}
-  - {name: https, port: 443, protocol: TCP, targetPort: https, appProtocol: https, nodePort: 30443}
+  - {name: https, port: 443, protocol: TCP, targetPort: https, appProtocol: https, nodePort: 30043}
