@@ -18,6 +18,9 @@ func TestMarkersFollowAliasesAndMergeKeys(t *testing.T) {
 		"the earlier map wins":       {"c: {<<: [*b, *a]}", ".c.v", "# second"},
 		"a merge of a merge":         {"c: &c {<<: *a}\nd: {<<: *c}", ".d.v", "# first"},
 		"a quoted key is no merge":   {"c: {'<<': *a}", ".c.v", ""},
+		"a repeated key":             {"c:\n  v: 3 # old\n  v: 4 # last", ".c.v", "# last"},
+		"a repeated key and a merge": {"c:\n  <<: *a\n  v: 3\n  v: 4 # last", ".c.v", "# last"},
+		"a repeated key in a merge":  {"c: &c\n  v: 3\n  v: 4 # last\nd: {x: 1, <<: *c}", ".d.v", "# last"},
 		"an item with a merged name": {"c: &c {name: web}\nd: [{<<: [*c, *a]}]", `.d[name="web"].v`, "# first"},
 	} {
 		t.Run(name, func(t *testing.T) {

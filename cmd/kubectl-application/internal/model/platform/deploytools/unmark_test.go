@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/fieldmanager"
@@ -138,4 +139,20 @@ func ownersOfAnnotation(key string, owners []managedfields.Manager) []metav1.Man
 		})
 	}
 	return entries
+}
+
+func TestAllocationsOfUnmarkGrowLinearlyWithTheLabelsAndAnnotations(t *testing.T) {
+	allocations := func(keys int) float64 {
+		entries := map[string]string{}
+		for n := range keys {
+			entries[fmt.Sprint("key", n)] = "value"
+		}
+		live := &unstructured.Unstructured{}
+		live.SetLabels(entries)
+		live.SetAnnotations(entries)
+		return testing.AllocsPerRun(1, func() { Unmark(live) })
+	}
+	if small, large := allocations(1000), allocations(8000); large > 10*small {
+		t.Errorf("got %.0f allocations for 1,000 keys and %.0f for 8,000, want at most ten times as many", small, large)
+	}
 }
