@@ -62,14 +62,18 @@ func Remedy(app *v1alpha1.Application, deployment hotfix.Child, undo UndoConflic
 
 // RemedyOfShared says how to change pod fields that a hotfix shares with the operator, because its values are in the spec.
 func RemedyOfShared(offer hotfix.Offer, speller Speller) string {
-	return "To change them, " + setLine(offer, "the spec of that release", speller)
+	return "To change or remove them, " + setLine(offer, "the spec of that release", speller)
 }
 
 // UpgradeFirst precedes each step that ends the claim on a value which the plugin's keep command may have copied into the spec.
 // No object shows whether Helm's values have it too, and until they do, only that claim protects it.
 func UpgradeFirst(app *v1alpha1.Application) string {
-	isUpgradedByHand := fieldmanager.IsInHelmRelease(app) && fieldmanager.OfGitOpsTool(app) == ""
-	return when(isUpgradedByHand, "If no Helm upgrade with their live values has passed yet, run one first")
+	return when(IsUpgradedByHand(app), "If no Helm upgrade with their live values has passed yet, run one first")
+}
+
+// IsUpgradedByHand reports whether Helm itself deploys an Application, and not Argo CD or Flux.
+func IsUpgradedByHand(app *v1alpha1.Application) bool {
+	return fieldmanager.IsInHelmRelease(app) && fieldmanager.OfGitOpsTool(app) == ""
 }
 
 // RevertOfUndo follows a condition. An earlier manifest or Helm revision would also take back later changes, such as a count, a stop,

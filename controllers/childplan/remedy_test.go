@@ -43,7 +43,7 @@ func datedInput(t *testing.T, c hotfixCase) childplan.Input {
 
 func TestRemedyFitsTheHotfixAndTheTool(t *testing.T) {
 	const (
-		set     = "set replacesHotfix: 2027-01-09T03:12:45Z in the spec of your fix"
+		set     = `set replacesHotfix: "2027-01-09T03:12:45Z" in the spec of your fix`
 		discard = "To discard the hotfix, " + set
 		also    = ". That also discards these live values, unless that spec has them: "
 		revert  = "revert all changes of the undone release in the manifest or Helm values, except hotfixes that the running pods have, and deploy only that"

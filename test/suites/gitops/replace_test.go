@@ -20,7 +20,7 @@ const (
 	exampleTime = "2027-01-09T03:12:45Z"
 )
 
-var printedTime = regexp.MustCompile(`set replacesHotfix: (\S+Z) `)
+var printedTime = regexp.MustCompile(`set replacesHotfix: "(\S+Z)" `)
 
 // changePods runs a command of kubectl on the Deployment, in a later second than each earlier write. It returns the time that the
 // message then prints.
@@ -161,7 +161,7 @@ func upgradeWithTheLine(j *journey) {
 	m.setValue("replacesHotfix", "{web: "+first+"}")
 	second := m.changePods("set image deployment/web web=shop:hot")
 	m.setTag("3")
-	m.refuses(m.withoutLine, "replacesHotfix: "+second)
+	m.refuses(m.withoutLine, second)
 	m.expectSynced(v1alpha1.ReasonFieldConflict, "shop:hot")
 	m.setValue("replacesHotfix", "{web: "+second+"}")
 	m.expectRelease("3", m.withoutLine)
@@ -184,4 +184,19 @@ func upgradeWithOlderTemplate(j *journey) {
 
 	m.run(m.block(dailyHelmPage, "## Upgrade without the line", "application take") + " --namespace shop")
 	m.expectRelease("2", m.withoutLine)
+}
+
+// upgradeBesideLabel follows the changelog's step for a chart whose copy of the template gave an Application no labels.
+func upgradeBesideLabel(j *journey) {
+	const template, withLabels, withoutLabels = "chart/templates/applications.yaml", `"name" "namespace" "labels"`, `"name" "namespace"`
+	m := newMovedChart(j)
+	m.replace(template, withLabels, withoutLabels)
+	m.expectRelease("1", m.withoutLine)
+	m.run("kubectl label appl/web app.kubernetes.io/name=storefront --namespace shop")
+
+	m.replace(template, withoutLabels, withLabels)
+	m.refuses(m.withoutLine, `conflict with "kubectl-label"`)
+	m.run("kubectl label appl/web app.kubernetes.io/name- --namespace shop")
+	m.expectRelease("2", m.withoutLine)
+	m.expectRelease("3", m.withoutLine)
 }

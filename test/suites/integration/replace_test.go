@@ -24,13 +24,17 @@ func lineOf(ctx context.Context, manager string) string {
 	entries := mustGet(ctx, deployment).ManagedFields
 	i := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == manager })
 	Expect(i).To(BeNumerically(">=", 0), "the Deployment should have an entry of %s", manager)
-	return "replacesHotfix: " + entries[i].Time.UTC().Format(time.RFC3339)
+	return `replacesHotfix: "` + entries[i].Time.UTC().Format(time.RFC3339) + `"`
 }
 
 // kubectlInNextSecond gives a write another time in managedFields than each earlier one.
 func kubectlInNextSecond(ctx context.Context, args ...string) {
-	Eventually(ctx, time.Now).Should(BeTemporally(">=", time.Now().Truncate(time.Second).Add(time.Second)))
+	awaitNextSecond(ctx)
 	kubectl(ctx, args...)
+}
+
+func awaitNextSecond(ctx context.Context) {
+	Eventually(ctx, time.Now).Should(BeTemporally(">=", time.Now().Truncate(time.Second).Add(time.Second)))
 }
 
 var _ = Describe("spec.replacesHotfix", func() {
@@ -118,6 +122,25 @@ var _ = Describe("spec.replacesHotfix", func() {
 
 		By("sending nothing more, although kubectl's entry still has that time")
 		expectQuietRestart(ctx)
+	})
+
+	It("removes a variable and a probe from before the adoption, once they leave the spec", func(ctx SpecContext) {
+		const (
+			selector = "selector: {matchLabels: {app: web}}, "
+			removed  = "env: [{name: OLD, value: x}], livenessProbe: {httpGet: {path: /old, port: 80}}"
+		)
+		kubectl(ctx, "apply", "--filename="+writeFile(deploymentManifest(consent(web)+"\nspec: {"+selector+
+			"template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: 'a:1', workingDir: /old, "+removed+"}]}}}")))
+		awaitNextSecond(ctx)
+		given(ctx, "{"+selector+"hotfixPolicy: Share, image: 'a:1', "+removed+"}")
+		kubectl(ctx, "set", "image", "deployment/web", "app=a:hot")
+		line := lineOf(ctx, "kubectl-set")
+
+		for _, image := range []string{"a:2", "a:3", "a:4"} {
+			given(ctx, "{"+selector+"hotfixPolicy: Share, image: '"+image+"', "+line+"}")
+			Expect(podSpec(ctx).Containers).To(ConsistOf(And(
+				HaveField("Image", image), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil()), HaveField("WorkingDir", "/old"))))
+		}
 	})
 
 	It("replaces the hotfix of a mirrored image in one rollout", func(ctx SpecContext) {

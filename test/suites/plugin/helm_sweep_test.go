@@ -142,7 +142,7 @@ func chartOfOneObject(ctx context.Context) helmRelease {
 	return copyChart(ctx, source)
 }
 
-var lineInOutput = regexp.MustCompile(`replacesHotfix: \S+Z`)
+var lineInOutput = regexp.MustCompile(`replacesHotfix: "\S+Z"`)
 
 func (c *sweptCase) play(ctx SpecContext) {
 	h := chartOfOneObject(ctx)
@@ -164,7 +164,7 @@ func (c *sweptCase) play(ctx SpecContext) {
 	Eventually(ctx, synced).Should(BeEquivalentTo("True"))
 	if c.command.keeps && c.hotfix.name != hotfixOfCount.name && strings.HasPrefix(c.tool.command, sweptUpgrade) {
 		for _, screen := range []string{syncedMessage(ctx), oneLine(statusText(ctx))} {
-			Expect(screen).To(MatchRegexp(`run one first\. To change them, set replacesHotfix`))
+			Expect(screen).To(MatchRegexp(`run one first\. To change or remove them, set replacesHotfix`))
 		}
 	}
 

@@ -9,7 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-var lineOfFix = regexp.MustCompile(`replacesHotfix: \S+Z`)
+var lineOfFix = regexp.MustCompile(`replacesHotfix: "\S+Z"`)
 
 // lineIn returns the line replacesHotfix that a screen prints.
 func lineIn(screen string) string {

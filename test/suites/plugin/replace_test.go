@@ -231,7 +231,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		}
 
 		Expect(upgrade(goodImage)).To(BeZero())
-		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("To change them, set " + line))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("To change or remove them, set " + line))
 		Expect(upgrade("image: "+unpullableImage, line)).NotTo(BeZero())
 		expectPods(ctx, isSynced, "a:1")
 		Expect(upgrade(fixImage, line)).To(BeZero())

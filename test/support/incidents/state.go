@@ -37,7 +37,7 @@ func StateOf(app *v1alpha1.Application, deployment *appsv1.Deployment, service *
 	return state
 }
 
-var printedLine = regexp.MustCompile(`replacesHotfix: (\S+Z)`)
+var printedLine = regexp.MustCompile(`replacesHotfix: "(\S+Z)"`)
 
 // PrintedTime returns the value of the line replacesHotfix in a message, or nil.
 func PrintedTime(message string) *metav1.Time {

@@ -40,8 +40,7 @@ func RemedyOfShared(target shell.Target, s *snapshot.State, shared []ownership.C
 	if s.Deployment == nil {
 		return ""
 	}
-	added, _ := hotfix.Added(s.App, desired.DeploymentID, wantedChildren(s, nil))
-	offer, isOffered := hotfix.OfferForShared(s.App, s.Deployment, shared, added)
+	offer, isOffered := hotfix.OfferForShared(s.App, s.Deployment, shared, hotfix.Discardable(s.App, deploymentOf(s, nil)))
 	if !isOffered {
 		return ""
 	}

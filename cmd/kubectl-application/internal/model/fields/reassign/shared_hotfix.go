@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/appobject"
@@ -54,8 +53,8 @@ func offerFor(claims *Change) *hotfix.Offer {
 		}
 	}
 	child := claims.Child
-	added, _ := hotfix.Added(child.App, desired.DeploymentID, []hotfix.Child{{Row: child.Object.Row(), Live: child.Live, Desired: child.Intent}})
-	offer, isOffered := hotfix.OfferForShared(child.App, child.Live, shared, added)
+	discardable := hotfix.Discardable(child.App, hotfix.Child{Row: child.Object.Row(), Live: child.Live, Desired: child.Intent})
+	offer, isOffered := hotfix.OfferForShared(child.App, child.Live, shared, discardable)
 	if !isOffered {
 		return nil
 	}
