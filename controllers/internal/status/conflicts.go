@@ -72,7 +72,7 @@ func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationSt
 	}
 	synced := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionSynced)
 	synced.Reason = verdict.SyncedReasonWithOwnConflicts(synced.Reason)
-	synced.Message = conflict.OnStatus(app, synced.Message, conflicts)
+	synced.Message = conflict.OnStatus(synced.Message, conflicts)
 	return status
 }
 
