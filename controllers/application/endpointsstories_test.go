@@ -99,9 +99,10 @@ func secondEvents(change portChange) []secondEvent {
 
 func doNothing(*endpointsCluster) {}
 
+// scaleDeployment lowers the count, which blocks the Deployment.
 func scaleDeployment(c *endpointsCluster) {
 	deployment := c.deployment()
-	deployment.Spec.Replicas = new(int32(3))
+	deployment.Spec.Replicas = new(int32(1))
 	c.update(deployment)
 }
 

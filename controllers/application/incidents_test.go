@@ -39,7 +39,7 @@ func TestIncidentsOfFourSteps(t *testing.T) {
 }
 
 // playAll returns each incident of up to a number of commands, followed by its continuations. It plays each from its start,
-// because the operator's memory cannot be copied.
+// because the operator's memory cannot be copied. It also checks the promise that compares two incidents.
 func playAll(t *testing.T, policy v1alpha1.ConflictPolicy, commands int) (all []incidents.Incident) {
 	cluster := newIncidentCluster(t)
 	var extend func(incidents.Incident)
@@ -56,6 +56,9 @@ func playAll(t *testing.T, policy v1alpha1.ConflictPolicy, commands int) (all []
 		}
 	}
 	extend(incidents.Start(policy))
+	for _, difference := range incidents.ChangedByScaleUp(all[1:]) {
+		t.Errorf("a scale up changes more than the count:\n%s", difference)
+	}
 	return all[1:]
 }
 

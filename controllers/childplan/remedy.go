@@ -113,3 +113,11 @@ func when(holds bool, text string) string {
 	}
 	return text
 }
+
+// SourceOf ends a sentence that puts a value into the place from which an Application is deployed.
+func SourceOf(app *v1alpha1.Application) string {
+	if fieldmanager.OfGitOpsTool(app) != "" {
+		return "the Application in Git"
+	}
+	return "the Application's manifest or Helm values, and deploy that"
+}

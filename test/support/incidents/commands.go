@@ -31,14 +31,18 @@ const (
 	SetImage Command = "set-image" // sets an image, such as web:fix1
 	Undo     Command = "undo"      // kubectl rollout undo
 	Scale0   Command = "scale-0"
+	Scale1   Command = "scale-1"
 	Scale2   Command = "scale-2"
 	Scale5   Command = "scale-5"
 )
 
 // Commands lists all commands, in the order of the table.
-var Commands = []Command{ReleaseEnv, ReleaseImage, Publish, Revert, ReleaseAgain, Commit, SetEnv, SetImage, Undo, Scale0, Scale2, Scale5, ReleaseFix}
+var Commands = []Command{ReleaseEnv, ReleaseImage, Publish, Revert, ReleaseAgain, Commit, SetEnv, SetImage, Undo, Scale0, Scale1, Scale2, Scale5, ReleaseFix}
 
-var counts = map[Command]int32{Scale0: 0, Scale2: 2, Scale5: 5}
+var counts = map[Command]int32{Scale0: 0, Scale1: 1, Scale2: 2, Scale5: 5}
+
+// countOfFile is the replica count in each version of the file.
+const countOfFile int32 = 2
 
 // Value is that of each variable.
 const Value = "x"
@@ -79,7 +83,7 @@ type Step struct {
 // Start returns an incident with only the first release.
 func Start(policy v1alpha1.ConflictPolicy) Incident {
 	file := &v1alpha1.ApplicationSpec{
-		Image: "web:0", Replicas: new(int32(2)), Port: new(int32(8080)), Expose: v1alpha1.ExposeClusterIP, ConflictPolicy: policy,
+		Image: "web:0", Replicas: new(countOfFile), Port: new(int32(8080)), Expose: v1alpha1.ExposeClusterIP, ConflictPolicy: policy,
 	}
 	return Incident{Policy: policy}.release("", file)
 }

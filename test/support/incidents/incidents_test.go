@@ -24,7 +24,7 @@ func TestEachPromiseNoticesItsFault(t *testing.T) {
 		return s
 	}
 	printsLine := fixed
-	printsLine.Message = "set replacesHotfix: 2027-01-09T03:12:45Z in the spec"
+	printsLine.Message = `set replacesHotfix: "2027-01-09T03:12:45Z" in the spec`
 	released, fixedAgain := state("web:2", 2), state("web:fix3", 2)
 	type step struct {
 		command      Command
@@ -37,6 +37,7 @@ func TestEachPromiseNoticesItsFault(t *testing.T) {
 		"a line that stays in the file discards no later hotfix": {{SetImage, fixed, printsLine}, {ReleaseFix, fixed, released}, {SetImage, fixedAgain, released}},
 
 		"a scale stays":                           {{Scale0, stopped, first}},
+		"no scale up starts a stored release":     {{Scale1, state("web:0", 1), state("web:0", 1)}, {Scale5, state("web:0", 5), state("web:2", 5)}},
 		"an undo stays":                           {{ReleaseEnv, first, added}, {Undo, first, calledUndo(added)}},
 		"no hotfix is called an undo":             {{SetImage, fixed, calledUndo(fixed)}},
 		"the undo of a release is called an undo": {{ReleaseEnv, first, added}, {Undo, first, first}},
@@ -51,6 +52,23 @@ func TestEachPromiseNoticesItsFault(t *testing.T) {
 		}
 		if diff := cmp.Diff([]string{want}, incident.Broken()); diff != "" {
 			t.Errorf("the broken promises differ (-want +got):\n%s", diff)
+		}
+	}
+}
+
+func TestReleaseThatAScaleUpBlocksIsNoticed(t *testing.T) {
+	then := func(incident Incident, command Command, image string, count int32) Incident {
+		incident, _ = incident.Then(command)
+		incident.Last().Result = State{Pods: Pods{Image: image}, Count: count}
+		return incident
+	}
+	start := Start(v1alpha1.ConflictAbort)
+	start.Last().Result = State{Pods: Pods{Image: "web:0"}, Count: 2}
+	scaled := then(start, Scale5, "web:0", 5)
+	for image, want := range map[string]int{"web:2": 0, "web:0": 1} {
+		played := []Incident{scaled, then(start, ReleaseImage, "web:1", 2), then(scaled, ReleaseImage, image, 5)}
+		if got := ChangedByScaleUp(played); len(got) != want {
+			t.Errorf("with the image %s after the release, got the differences %q, want %d", image, got, want)
 		}
 	}
 }

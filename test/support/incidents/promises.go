@@ -27,10 +27,11 @@ type Exception struct {
 var Promises = []Promise{
 	{Name: "no value of a hotfix is lost", IsBroken: Incident.losesHotfix},
 	{Name: "after a release with the line, the pods are the file's", IsBroken: Incident.withholdsFix, Exceptions: []Exception{
-		{"a conflict on the count still holds the release back", Incident.isBlockedByCount},
+		{"a conflict on the count, other than that of added pods, still holds the release back", Incident.isBlockedByCount},
 	}},
 	{Name: "a line that stays in the file discards no later hotfix", IsBroken: Incident.losesLaterHotfix},
 	{Name: "a scale stays", IsBroken: Incident.losesCount},
+	{Name: "no scale up starts a stored release", IsBroken: Incident.scaleUpStartsRelease},
 	{Name: "an undo stays", IsBroken: Incident.reversesUndo, Exceptions: []Exception{
 		{"the undo has ended a conflict, behind which a later release was waiting", Incident.undoEndsWait},
 	}},
@@ -74,7 +75,23 @@ func (i Incident) withholdsFix() bool {
 	return i.Last().Command == ReleaseFix && !i.Last().Result.Pods.Equal(i.Last().File)
 }
 
-func (i Incident) isBlockedByCount() bool { return !i.yields() && i.Last().Result.Count != 2 }
+func (i Incident) isBlockedByCount() bool {
+	return !i.yields() && i.Last().Result.Count != countOfFile && !i.hasAddedPodsAfter(len(i.Steps)-1)
+}
+
+// hasAddedPodsAfter reports whether the count after a step is above that of the file, and has not been below it since both were equal.
+func (i Incident) hasAddedPodsAfter(step int) bool {
+	for n := step; i.Steps[n].Result.Count > countOfFile; n-- {
+		if i.Steps[n-1].Result.Count == countOfFile {
+			return true
+		}
+	}
+	return false
+}
+
+func (i Incident) scaleUpStartsRelease() bool {
+	return i.Last().Command == Scale5 && !i.Last().Result.Pods.Equal(i.Last().Sent.Pods)
+}
 
 // losesHotfixAfter reports whether the operator has removed an image or a variable of kubectl set, which no file has had since.
 // It ignores the hotfixes up to a step.

@@ -23,6 +23,8 @@ var Scenarios = []Scenario{
 	{"The line stays in the file, and the next hotfix is protected", v1alpha1.ConflictAbort, "set-image release-fix set-image"},
 	{"An undone variable stays out", v1alpha1.ConflictAbort, "release-env undo"},
 	{"A load balancer waits behind the undo of an image", v1alpha1.ConflictAbort, "release-image undo publish"},
+	{"A release goes out beside added pods", v1alpha1.ConflictAbort, "scale-5 release-image"},
+	{"A release waits behind a scale down, also after a scale up", v1alpha1.ConflictAbort, "scale-1 release-image scale-5"},
 	{"A stopped service starts only its new release", v1alpha1.ConflictAbort, "scale-0 release-image scale-2"},
 	{"Under Yield, a release goes out beside the hotfix", v1alpha1.ConflictYield, "set-image release-env"},
 }
