@@ -96,7 +96,7 @@ func whileRunning(ctx context.Context, operator *cluster.Process, do func(contex
 // runSteps runs the steps of the demo in order.
 func runSteps(ctx context.Context, t *terminal, i *installation) error {
 	for _, step := range []func(context.Context, *terminal, *installation) error{
-		showDeployment, showOwnership, showConflict, showResolution, showRelease,
+		showDeployment, showOwnership, showAddedPods, showRelease, showConflict, showResolution,
 	} {
 		if err := step(ctx, t, i); err != nil {
 			return err

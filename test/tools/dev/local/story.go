@@ -16,7 +16,7 @@ const (
 	deployment    = "deployment/" + sampleName
 
 	conflictsPath = `-o=jsonpath={range .status.conflicts[*]}{.kind} {.name}: {.field} belongs to {.manager} ({.operation} {.subresource}){"\n"}{end}`
-	replicasPath  = `-o=jsonpath={.spec.replicas}`
+	podsPath      = `-o=jsonpath={.spec.replicas} pods with {.spec.template.spec.containers[0].image}`
 )
 
 // ownersCommand prints the Deployment with its managedFields.
@@ -48,22 +48,35 @@ const twoOwners = `…
 …
 `
 
-// conflictMessage begins the README's message, after a user has scaled the Deployment.
-const conflictMessage = `Releases are blocked: in Deployment web, "kubectl" owns replicas, which is 5 (the Application has 3). ` +
-	"To end the conflict, choose a value that works. Put it into both the Deployment and the Application's manifest or Helm values, and deploy that."
+// The images of the tour: that of the sample, of its release, and of the hotfix.
+const (
+	sampleTag       = "1.29"
+	releaseTag      = "1.30"
+	hotfixTag       = "1.30.1"
+	imageRepository = "nginxinc/nginx-unprivileged:"
+)
+
+// The beginnings of the README's messages, after the scale and after the hotfix of the image.
+const (
+	scaledUpMessage = `Deployment web is scaled up: "kubectl" owns replicas, which is 5 (the Application has 3). That blocks no release, and the added pods stay.`
+	blockedMessage  = `Releases are blocked: in Deployment web, "kubectl-set" owns image, which is ` + imageRepository + hotfixTag
+)
 
 // The commands of the README's tour. The demo checks their effects, and `make run` prints them.
 var (
-	scaleCommand   = []string{"scale", deployment, "--replicas=5", "--namespace", sampleNamespace}
-	listCommand    = []string{"get", "appl", "--namespace", sampleNamespace}
-	messageCommand = []string{"get", application, "--namespace", sampleNamespace, "--output", "jsonpath={.status.message}"}
-	readyCommand   = []string{"wait", application, "--namespace", sampleNamespace, "--for=condition=Ready"}
+	scaleCommand     = []string{"scale", deployment, "--replicas=5", "--namespace", sampleNamespace}
+	scaleBackCommand = []string{"scale", deployment, "--replicas=3", "--namespace", sampleNamespace}
+	hotfixCommand    = []string{"set", "image", deployment, "app=" + imageRepository + hotfixTag, "--namespace", sampleNamespace}
+	listCommand      = []string{"get", "appl", "--namespace", sampleNamespace}
+	podsCommand      = []string{"get", deployment, "--namespace", sampleNamespace, "--output", "wide"}
+	messageCommand   = []string{"get", application, "--namespace", sampleNamespace, "--output", "jsonpath={.status.message}"}
+	readyCommand     = []string{"wait", application, "--namespace", sampleNamespace, "--for=condition=Ready"}
 )
 
-// applyWithCount returns the command line that applies the sample with another replica count. sed stands in for the user's editor.
-func applyWithCount(samples string, count int) string {
+// applyWithTag returns the command line that applies the sample with another image. sed stands in for the user's editor.
+func applyWithTag(samples, tag string) string {
 	file := shellQuote(filepath.Join(samples, sampleName+".yaml"))
-	return fmt.Sprintf("sed 's/replicas: 3/replicas: %d/' %s | kubectl apply --server-side --filename -", count, file)
+	return fmt.Sprintf("sed 's/:%s/:%s/' %s | kubectl apply --server-side --filename -", sampleTag, tag, file)
 }
 
 func kubectlLine(args []string) string { return "kubectl " + shellJoin(args) }
@@ -74,7 +87,7 @@ var tour = []struct {
 	commands []string
 }{
 	{
-		title:    "Scale the Deployment directly. The operator does not revert that, but reports a conflict.",
+		title:    "Add pods. The operator leaves them running, and lists a conflict.",
 		commands: []string{kubectlLine(scaleCommand), kubectlLine(listCommand)},
 	},
 	{
@@ -82,12 +95,16 @@ var tour = []struct {
 		commands: []string{kubectlLine(ownersCommand), kubectlLine(messageCommand)},
 	},
 	{
-		title:    "Keep the count in the file. The operator becomes its only owner again.",
-		commands: []string{applyWithCount("deploy/samples", 5), kubectlLine(readyCommand)},
+		title:    "Release a new image. The added pods stay.",
+		commands: []string{applyWithTag("deploy/samples", releaseTag), kubectlLine(readyCommand), kubectlLine(podsCommand)},
 	},
 	{
-		title:    "Release the next change.",
-		commands: []string{applyWithCount("deploy/samples", 2), kubectlLine(readyCommand)},
+		title:    "Make a hotfix of the image, which blocks releases.",
+		commands: []string{kubectlLine(hotfixCommand), kubectlLine(messageCommand)},
+	},
+	{
+		title:    "End both hotfixes: keep the image in the file, and scale back.",
+		commands: []string{applyWithTag("deploy/samples", hotfixTag), kubectlLine(readyCommand), kubectlLine(scaleBackCommand), kubectlLine(listCommand)},
 	},
 }
 
@@ -119,77 +136,86 @@ func showOwnership(ctx context.Context, t *terminal, _ *installation) error {
 	return t.excerpt(ctx, operatorOwnsCount, ownersCommand...)
 }
 
-func showConflict(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("3. A user scales the Deployment. The operator does not revert the change, but reports a conflict.")
-	if err := t.runAll(ctx,
-		scaleCommand,
-		[]string{namespaceFlag, "wait", application, "--for=condition=Synced=False", waitLimit},
-		listCommand,
-	); err != nil {
+func showAddedPods(ctx context.Context, t *terminal, _ *installation) error {
+	t.say("3. A user adds pods. The operator leaves them running, and lists a conflict.")
+	if err := t.runAll(ctx, scaleCommand, awaitReason("FieldsYielded"), listCommand); err != nil {
 		return err
 	}
 	if err := t.excerpt(ctx, twoOwners, ownersCommand...); err != nil {
 		return err
 	}
-	message, err := t.kubectl(ctx, messageCommand...)
-	if err != nil {
+	if err := expectOutput(ctx, t, scaledUpMessage, messageCommand...); err != nil {
 		return err
 	}
-	conflicts, err := t.kubectl(ctx, namespaceFlag, "get", application, conflictsPath)
-	if err != nil {
-		return err
-	}
-	live, err := t.kubectl(ctx, namespaceFlag, "get", deployment, replicasPath)
-	if err != nil {
-		return err
-	}
-	if err := expectContains(message, conflictMessage); err != nil {
-		return err
-	}
-	if err := expectContains(conflicts, "spec.replicas belongs to kubectl (Update scale)"); err != nil {
-		return err
-	}
-	return expectEqual("replicas of the Deployment", live, "5")
-}
-
-func showResolution(ctx context.Context, t *terminal, i *installation) error {
-	t.say("4. One edit of the Application's file keeps the count and ends the conflict.")
-	if err := t.shell(ctx, applyWithCount(i.samples(), 5)); err != nil {
-		return err
-	}
-	if err := t.runAll(ctx,
-		append(readyCommand, waitLimit),
-		[]string{namespaceFlag, "get", application},
-	); err != nil {
-		return err
-	}
-	conflicts, err := t.kubectl(ctx, namespaceFlag, "get", application, conflictsPath)
-	if err != nil {
-		return err
-	}
-	live, err := t.kubectl(ctx, namespaceFlag, "get", deployment, replicasPath)
-	if err != nil {
-		return err
-	}
-	if err := expectEqual("conflicts of the Application", conflicts, ""); err != nil {
-		return err
-	}
-	return expectEqual("replicas of the Deployment", live, "5")
+	return expectOutput(ctx, t, "spec.replicas belongs to kubectl (Update scale)", namespaceFlag, "get", application, conflictsPath)
 }
 
 func showRelease(ctx context.Context, t *terminal, i *installation) error {
-	t.say("5. kubectl no longer owns the count, so the next release goes out.")
-	if err := t.shell(ctx, applyWithCount(i.samples(), 2)); err != nil {
+	t.say("4. A release goes out, and the added pods stay.")
+	if err := release(ctx, t, i, releaseTag); err != nil {
 		return err
 	}
-	if err := t.runAll(ctx, append(readyCommand, waitLimit)); err != nil {
+	return expectPods(ctx, t, 5, releaseTag)
+}
+
+func showConflict(ctx context.Context, t *terminal, _ *installation) error {
+	t.say("5. A user changes the image. The operator does not revert that either, and releases now wait.")
+	if err := t.runAll(ctx, hotfixCommand, awaitReason("FieldConflict")); err != nil {
 		return err
 	}
-	live, err := t.kubectl(ctx, namespaceFlag, "get", deployment, replicasPath)
+	if err := expectOutput(ctx, t, blockedMessage, messageCommand...); err != nil {
+		return err
+	}
+	return expectPods(ctx, t, 5, hotfixTag)
+}
+
+func showResolution(ctx context.Context, t *terminal, i *installation) error {
+	t.say("6. One edit of the Application's file keeps the image, and a scale removes the added pods.")
+	if err := release(ctx, t, i, hotfixTag); err != nil {
+		return err
+	}
+	if err := t.runAll(ctx, scaleBackCommand, awaitReason("Synced"), listCommand); err != nil {
+		return err
+	}
+	if err := expectPods(ctx, t, 3, hotfixTag); err != nil {
+		return err
+	}
+
+	t.say("7. No hotfix is left, so the next release goes out.")
+	if err := release(ctx, t, i, releaseTag); err != nil {
+		return err
+	}
+	return expectPods(ctx, t, 3, releaseTag)
+}
+
+// awaitReason returns the command that waits for a reason of the condition Synced.
+func awaitReason(reason string) []string {
+	return []string{namespaceFlag, "wait", application, `--for=jsonpath={.status.conditions[?(@.type=="Synced")].reason}=` + reason, waitLimit}
+}
+
+// release applies the sample with another tag, and waits for its rollout.
+func release(ctx context.Context, t *terminal, i *installation, tag string) error {
+	if err := t.shell(ctx, applyWithTag(i.samples(), tag)); err != nil {
+		return err
+	}
+	return t.runAll(ctx, append(readyCommand, waitLimit))
+}
+
+func expectPods(ctx context.Context, t *terminal, count int, tag string) error {
+	live, err := t.kubectl(ctx, namespaceFlag, "get", deployment, podsPath)
 	if err != nil {
 		return err
 	}
-	return expectEqual("replicas of the Deployment", live, "2")
+	return expectEqual("the Deployment", live, fmt.Sprint(count, " pods with ", imageRepository, tag))
+}
+
+// expectOutput runs kubectl, and returns an error if its output lacks a text.
+func expectOutput(ctx context.Context, t *terminal, want string, args ...string) error {
+	output, err := t.kubectl(ctx, args...)
+	if err != nil {
+		return err
+	}
+	return expectContains(output, want)
 }
 
 func expectEqual(description, got, want string) error {
