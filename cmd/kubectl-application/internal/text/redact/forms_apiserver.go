@@ -114,6 +114,19 @@ var knownWarnings = []string{
 	`use "<name>" instead<end>`,
 	`use the "<name>" field instead<end>`,
 
+	// k8s.io/kubernetes, pkg/api/service/warnings.go, and k8s.io/apimachinery, pkg/util/validation/ip.go
+	`annotation <name> is deprecated, please use <name> instead<end>`,
+	`spec.<name> is ignored for headless services<end>`,
+	`spec.<name> is ignored when spec.type is `,
+	`spec.externalIPs is deprecated `,
+	`spec.trafficDistribution: "<name>" is deprecated<end>`,
+	`use "PreferSameZone"<end>`,
+	`<field>: non-standard IP address `,
+	`<field>: non-standard CIDR value `,
+	`<field>: IPv6 address `,
+	`<field>: IPv6 CIDR value `,
+	`<field>: CIDR value `,
+
 	// The operator's webhook
 	`spec.<field>` + wording.PhraseNoEffect + ": ",
 	`<number> more fields of <name> <name>` + wording.PhraseNoEffect + `<end>`,

@@ -95,9 +95,13 @@ func valueWith(path fieldpath.Path, text string) any {
 	}
 }
 
+func objectWith(path fieldpath.Path, text string) *unstructured.Unstructured {
+	return &unstructured.Unstructured{Object: valueWith(path, text).(map[string]any)}
+}
+
 // screensOf returns the text at a path as each function prints it: in the whole object, and in the value of each field around it.
 func screensOf(path fieldpath.Path, text string) map[string]string {
-	object := &unstructured.Unstructured{Object: valueWith(path, text).(map[string]any)}
+	object := objectWith(path, text)
 	before, after := redact.Pair(object, &unstructured.Unstructured{})
 	_, created := redact.Pair(nil, object)
 	screens := map[string]string{

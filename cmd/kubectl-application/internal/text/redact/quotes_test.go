@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 )
@@ -59,6 +60,30 @@ func TestADenialLosesOnlyTheValueThatItCuts(t *testing.T) {
 	} {
 		if got := redact.QuotesOf(object).Hide(denied + c.answer); got != denied+c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, denied+c.want)
+		}
+	}
+}
+
+func TestAValueForAnotherProgramIsHiddenOnlyInADenial(t *testing.T) {
+	const (
+		value   = "vault-db"
+		denied  = `admission webhook "a" denied the request: found `
+		failure = "failed to get secretproviderclass shop/" + value
+	)
+	for _, place := range [][]any{
+		{"metadata", "annotations", "a"},
+		{"spec", "serviceAnnotations", "a"},
+		{"spec", "podAnnotations", "a"},
+		{"spec", "volumes", 0, "csi", "volumeAttributes", "secretProviderClass"},
+		{"spec", "rules", 0, "matches", 0, "headers", 0, "value"},
+	} {
+		path := fieldpath.MakePathOrDie(place...)
+		quotes := redact.QuotesOf(objectWith(path, value))
+		if got, want := quotes.Hide(denied+value), denied+redact.Hidden; got != want {
+			t.Errorf("%s: got %q, want %q", path, got, want)
+		}
+		if got := quotes.Hide(failure); got != failure {
+			t.Errorf("%s: got %q, want %q", path, got, failure)
 		}
 	}
 }
