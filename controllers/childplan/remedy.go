@@ -28,6 +28,8 @@ func (u UndoConflict) Fact(app *v1alpha1.Application) string {
 
 // Speller writes the parts of a remedy that differ between the operator and the plugin.
 type Speller interface {
+	// Line is the setting of spec.replacesHotfix.
+	Line(hotfix.Offer) string
 	// Fields lists fields of the Deployment.
 	Fields([]fieldpath.Path) string
 	// TakeShared is the plugin's command take --shared.
@@ -89,7 +91,7 @@ func RevertOfUndo(app *v1alpha1.Application, isEntranceWaiting bool) string {
 
 // setLine says "set" and not "add", because the file may have an older line, and kustomize rejects a repeated key.
 func setLine(offer hotfix.Offer, place string, speller Speller) string {
-	step := "set " + offer.Line() + " in " + place
+	step := "set " + speller.Line(offer) + " in " + place
 	if len(offer.Unshown) == 0 {
 		return step
 	}
@@ -102,9 +104,13 @@ func conditionsOfFix(deployment hotfix.Child) string {
 	if err != nil {
 		return "" // unreachable for a child that could be planned
 	}
+	return when(FixNeedsZeroReplicas(live, deployment.Conflicts), ", with replicas: 0") + when(live.Spec.Paused, ", and run kubectl rollout resume")
+}
+
+// FixNeedsZeroReplicas reports whether the spec of a fix needs replicas: 0 beside spec.replacesHotfix.
+func FixNeedsZeroReplicas(live *appsv1.Deployment, conflicts []ownership.Conflict) bool {
 	isOnCount := func(c ownership.Conflict) bool { return c.Path.Equals(desired.ReplicasPath) }
-	isStopped := ptr.Deref(live.Spec.Replicas, 1) == 0 && slices.ContainsFunc(deployment.Conflicts, isOnCount)
-	return when(isStopped, ", with replicas: 0") + when(live.Spec.Paused, ", and run kubectl rollout resume")
+	return ptr.Deref(live.Spec.Replicas, 1) == 0 && slices.ContainsFunc(conflicts, isOnCount)
 }
 
 func when(holds bool, text string) string {

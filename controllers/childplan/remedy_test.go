@@ -17,6 +17,8 @@ import (
 // lastElements spells a field as the last element of its path.
 type lastElements struct{}
 
+func (lastElements) Line(offer hotfix.Offer) string { return offer.Line() }
+
 func (lastElements) TakeShared() string { return "TAKE" }
 
 func (lastElements) Fields(paths []fieldpath.Path) string {

@@ -23,6 +23,8 @@ func hotfixChild(r *outcome.Result) hotfix.Child {
 // speller is the childplan.Speller of the status.
 type speller struct{ app *v1alpha1.Application }
 
+func (speller) Line(offer hotfix.Offer) string { return offer.Line() }
+
 func (s speller) TakeShared() string { return takeSharedCommand(s.app) }
 
 func (s speller) Fields(paths []fieldpath.Path) string {

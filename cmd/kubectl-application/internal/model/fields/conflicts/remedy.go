@@ -18,6 +18,9 @@ type Speller struct {
 	Name   string
 }
 
+// Line returns the whole line.
+func (Speller) Line(offer hotfix.Offer) string { return offer.Line() }
+
 // TakeShared returns the command with the user's flags.
 func (s Speller) TakeShared() string {
 	return s.Target.Kubectl("application", "take", s.Name, "--shared")
