@@ -111,7 +111,11 @@ func describeAll(t *testing.T, problems ...trouble) string {
 		conflicting += p.conflicts
 		names = append(names, p.name)
 	}
-	r := status.New(shop, s, statustest.Conflicts(conflicting))
+	found := statustest.Conflicts(conflicting)
+	for i := range found {
+		found[i].Owners[0].Since = &s.App.Status.Conditions[0].LastTransitionTime // as for a scale that the operator has reported
+	}
+	r := status.New(shop, s, found)
 	encoded, err := json.Marshal(r)
 	if err != nil {
 		t.Fatal(err)

@@ -98,6 +98,56 @@ func TestConflictStartTimeFallsBackToSyncedCondition(t *testing.T) {
 	}
 }
 
+func TestAScaleDoesNotGetTheTimeOfAProblemThatHasEnded(t *testing.T) {
+	transition := fieldserver.Timestamp.Add(time.Hour)
+	const later = 18 * time.Minute
+	for name, tc := range map[string]struct {
+		count int64
+		// These are the times since the transition: of the Deployment's last status, the operator's last apply, and the last rollout.
+		status, apply, rollout time.Duration
+		wantsItsTime           bool
+	}{
+		"a stop whose pods have ended soon": {status: 30 * time.Second, wantsItsTime: true},
+		"a stop, and a release":             {status: later, apply: later, wantsItsTime: true},
+		"a scale, and a pod that restarts":  {count: 1, status: later, wantsItsTime: true},
+		"a stop after a scale":              {status: later},
+		"a scale after a kept hotfix":       {count: 1, status: later, rollout: 20 * time.Second},
+	} {
+		at := func(after time.Duration) *metav1.Time { return &metav1.Time{Time: transition.Add(after)} }
+		scale := func(deployment map[string]any) {
+			_ = unstructured.SetNestedField(deployment, tc.count, "spec", "replicas")
+		}
+		child := childtest.New(t).Update("kubectl", scale).Child(childtest.Spec)
+		entries := child.Live.GetManagedFields()
+		for i := range entries {
+			if entries[i].Manager == "kubectl" {
+				entries[i].Subresource, entries[i].Time = "scale", nil
+			} else {
+				entries[i].Time = at(tc.apply)
+			}
+		}
+		child = child.WithManagedFields(append(entries, metav1.ManagedFieldsEntry{
+			Manager: "kube-controller-manager", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "status", APIVersion: "apps/v1",
+			Time: at(tc.status), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{}}}`),
+		}))
+		child.App.Status.History = []v1alpha1.Revision{{Number: 1, Time: *at(tc.rollout)}}
+		child.App.Status.Conditions = []metav1.Condition{{
+			Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonFieldConflict, LastTransitionTime: *at(0),
+		}}
+		child.App.Status.Conflicts = []v1alpha1.FieldConflict{{
+			Kind: "Deployment", Name: "web", Field: childtest.Replicas,
+			Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale", APIVersion: "apps/v1",
+		}}
+		found, err := conflicts.Of(childtest.StateOf(t, child))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if since := found[0].Owners[0].Since; (since != nil) != tc.wantsItsTime {
+			t.Errorf("%s: Since is %v, want it to be set: %t", name, since, tc.wantsItsTime)
+		}
+	}
+}
+
 func TestUnmanagedChildHasNoConflicts(t *testing.T) {
 	for name, change := range map[string]func(*children.Child){
 		"not controlled by the Application": func(c *children.Child) { c.Live.SetOwnerReferences(nil) },

@@ -35,7 +35,7 @@ type Report struct {
 	Rollout string       `json:"rollout,omitempty"`
 	Pods    []PodProblem `json:"pods,omitempty"`
 	// Synced, Message and Since are the reason, the message and the last transition time of the condition Synced.
-	// Since is nil if that condition is still true, although the Application is not in sync.
+	// Since is nil if the Application is not in sync, and its problem may have begun at another time.
 	Synced  string       `json:"synced"`
 	Message string       `json:"message,omitempty"`
 	Since   *metav1.Time `json:"since,omitempty"`
