@@ -3,12 +3,15 @@ package conflicts_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fields/conflicts/conflictstest"

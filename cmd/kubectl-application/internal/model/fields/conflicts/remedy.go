@@ -1,6 +1,8 @@
 package conflicts
 
 import (
+	"slices"
+
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -31,11 +33,11 @@ func (Speller) Fields(paths []fieldpath.Path) string { return words.Paths(paths,
 
 // Replacement returns the advice on spec.replacesHotfix, if that field would end the conflicts on the pods. [Undo] has its own.
 func Replacement(target shell.Target, s *snapshot.State, found []Conflict) []Caution {
-	remedy := remedyForPods(target, s, found, childplan.NoUndo)
+	remedy := remedyForPods(s, found, childplan.NoUndo, Speller{Target: target, Name: s.App.Name})
 	if remedy == "" {
 		return nil
 	}
-	return []Caution{{Text: remedy + "."}}
+	return []Caution{{Text: remedy}}
 }
 
 // RemedyOfShared returns the advice on spec.replacesHotfix for the fields that other managers share with the operator, or "".
@@ -50,10 +52,23 @@ func RemedyOfShared(target shell.Target, s *snapshot.State, shared []ownership.C
 	return childplan.RemedyOfShared(offer, Speller{Target: target, Name: s.App.Name})
 }
 
-// remedyForPods is childplan.Remedy for the Deployment of a state.
-func remedyForPods(target shell.Target, s *snapshot.State, found []Conflict, undo childplan.UndoConflict) string {
+// remedyForPods is childplan.Remedy for the Deployment of a state, followed by the step for the conflicts that it does not end.
+func remedyForPods(s *snapshot.State, found []Conflict, undo childplan.UndoConflict, speller childplan.Speller) string {
 	isEntranceWaiting := undo != childplan.NoUndo && s.WaitingEntrances() != "" // only a revert needs this plan
-	return childplan.Remedy(s.App, deploymentOf(s, found), undo, isEntranceWaiting, Speller{Target: target, Name: s.App.Name})
+	remedy := childplan.Remedy(s.App, deploymentOf(s, found), undo, isEntranceWaiting, speller)
+	switch {
+	case remedy == "":
+		return ""
+	case !blocksBeyondPods(found), slices.ContainsFunc(found, isAtZero): // a stopped release has its own caution
+		return remedy + "."
+	}
+	return remedy + ". The other conflicts must end too: for each, put the same value into the live object and into the manifest." +
+		underShare(s, " Also set hotfixPolicy: Absorb, or they can return.") + underHelm(s, " Then run "+speller.TakeShared()+", or they can return.")
+}
+
+// blocksBeyondPods reports whether a child stays blocked once the conflicts on the pods have ended.
+func blocksBeyondPods(found []Conflict) bool {
+	return slices.ContainsFunc(ByObject(slices.DeleteFunc(slices.Clone(found), isOfPods)), Group.Blocks)
 }
 
 // lineOfFix returns the line replacesHotfix, or "" if it would not end the conflicts on the pods.
