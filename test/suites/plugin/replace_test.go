@@ -70,7 +70,8 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		expectScreens := func(line string) {
 			GinkgoHelper()
 			for name, text := range screensOnConflict(ctx, specOf(fixImage, memory)) {
-				_, discarded, _ := strings.Cut(text, line)
+				Expect(text).To(ContainSubstring(line), name)
+				_, discarded, _ := strings.Cut(text, "set replacesHotfix")
 				Expect(discarded).To(MatchRegexp(`also discards these live values[^.]*: .*imagePullPolicy.*SKIP.*limits.memory`), name)
 			}
 		}
@@ -227,7 +228,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		expectPods(ctx, v1alpha1.ReasonFieldConflict, "a:1")
 		line := printedLine(ctx, "")
 		for name, text := range screensOnConflict(ctx, specOf(fixImage)) {
-			Expect(text).To(MatchRegexp(`First revert all changes.* Then set `+line), name)
+			Expect(text).To(And(MatchRegexp(`First revert all changes.* Then set replacesHotfix`), ContainSubstring(line)), name)
 		}
 
 		Expect(upgrade(goodImage)).To(BeZero())

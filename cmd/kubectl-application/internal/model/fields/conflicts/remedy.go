@@ -71,13 +71,32 @@ func blocksBeyondPods(found []Conflict) bool {
 	return slices.ContainsFunc(ByObject(slices.DeleteFunc(slices.Clone(found), isOfPods)), Group.Blocks)
 }
 
-// lineOfFix returns the line replacesHotfix, or "" if it would not end the conflicts on the pods.
-func lineOfFix(s *snapshot.State, found []Conflict) string {
-	if offer, isOffered := hotfix.OfferFor(s.App, deploymentOf(s, found)); isOffered {
-		return offer.Line()
-	}
-	return ""
+// Fix is the advice on spec.replacesHotfix for a screen that offers its lines for copying.
+type Fix struct {
+	// Advice has the steps. It names the field, but not its value.
+	Advice string
+	// Lines belong into the spec of the fix. The first one is replacesHotfix.
+	Lines []string
 }
+
+// fixOf returns nil if spec.replacesHotfix would not end the conflicts on the pods.
+func fixOf(target shell.Target, s *snapshot.State, found []Conflict, undo childplan.UndoConflict) *Fix {
+	deployment := deploymentOf(s, found)
+	offer, isOffered := hotfix.OfferFor(s.App, deployment)
+	if !isOffered {
+		return nil
+	}
+	fix := &Fix{Advice: remedyForPods(s, found, undo, withoutValue{Speller{Target: target, Name: s.App.Name}}), Lines: []string{offer.Line()}}
+	if s.Deployment != nil && childplan.FixNeedsZeroReplicas(s.Deployment, deployment.Conflicts) {
+		fix.Lines = append(fix.Lines, "replicas: 0")
+	}
+	return fix
+}
+
+// withoutValue spells the Advice of a Fix.
+type withoutValue struct{ Speller }
+
+func (withoutValue) Line(hotfix.Offer) string { return "replacesHotfix" }
 
 // deploymentOf describes the Deployment to package hotfix. The result is empty if the spec is invalid.
 func deploymentOf(s *snapshot.State, found []Conflict) hotfix.Child {
