@@ -1,4 +1,4 @@
-// Checks the page for low contrast, horizontal overflow, broken values or commands, hidden image tags, cut messages, and controls without an accessible name. Returns a list of problems.
+// Checks the page for low contrast, horizontal overflow, cut values or commands, hidden image tags, cut messages, and controls without an accessible name. Returns a list of problems.
 (() => {
   const canvas = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
   const parse = (colour) => {
@@ -37,9 +37,7 @@
     if (element.checkVisibility() && !(element.textContent.trim() || element.ariaLabel || element.labels?.length)) complaints.add(`${element.outerHTML} has no accessible name`);
   }
   for (const element of document.querySelectorAll(".command code, td[data-is] code:not(.image)")) {
-    const range = document.createRange();
-    range.selectNodeContents(element);
-    if (new Set([...range.getClientRects()].map((r) => Math.round(r.top))).size > 1) complaints.add(`"${element.textContent}" is broken across lines`);
+    if (element.scrollWidth > element.clientWidth) complaints.add(`"${element.textContent}" is cut`);
   }
   for (const tag of document.querySelectorAll(".image .tag")) {
     const edge = (tag.closest(".scroll") ?? document.body).getBoundingClientRect().right;

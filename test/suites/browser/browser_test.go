@@ -33,7 +33,7 @@ var screens = map[string]struct {
 }{
 	"light": {width: 1280, scheme: "light"},
 	"dark":  {width: 1280, scheme: "dark"},
-	"phone": {width: 400, scheme: "light"},
+	"phone": {width: 360, scheme: "light"},
 }
 
 // screenshots, if set, is the folder that receives a screenshot of each page on each screen.
@@ -84,6 +84,7 @@ func TestPages(t *testing.T) {
 	t.Run("details", func(t *testing.T) { details(t, w, browser, live) })
 	t.Run("undos", func(t *testing.T) { undos(t, w, browser) })
 	t.Run("fixes", func(t *testing.T) { fixes(t, w, browser) })
+	t.Run("pairs", func(t *testing.T) { pairs(t, w, browser, live) })
 	t.Run("outages", func(t *testing.T) { outages(t, w, browser) })
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
 }
@@ -118,7 +119,7 @@ func reachesAll(t *testing.T, tab context.Context, address string) {
 	const usable = `[...document.querySelectorAll("a, button, summary, [tabindex], input:checked")].filter((e) => e.checkVisibility())`
 	do(t, tab, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("main")))
 	all := evaluate[int](t, tab, `document.addEventListener("focusin", (e) => (e.target.reached = true)), `+usable+`.length`)
-	for range 2 * all { // the browser also stops at each element that scrolls, such as a long command
+	for range 2 * all { // the browser also stops at each element that scrolls
 		do(t, tab, chromedp.KeyEvent(kb.Tab))
 	}
 	if missed := evaluate[[]string](t, tab, usable+`.filter((e) => !e.reached).map((e) => e.outerHTML.slice(0, 80))`); len(missed) > 0 {

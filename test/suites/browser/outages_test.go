@@ -163,12 +163,12 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// pictures checks that the page fits on a phone and on a desktop, and takes a screenshot of each.
+// pictures checks that the page, its commands and its values fit on a phone and on a desktop, and takes a screenshot of each.
 func pictures(t *testing.T, tab context.Context, name string) {
 	t.Helper()
-	for _, width := range []int64{400, 1280} {
+	for _, width := range []int64{360, 1280} {
 		do(t, tab, chromedp.EmulateViewport(width, 975))
-		expect(t, tab, `String([document.documentElement, ...document.querySelectorAll(".scroll")]
+		expect(t, tab, `String([document.documentElement, ...document.querySelectorAll(".scroll, .command code, td[data-is] code")]
 			.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.innerText.slice(0, 40)))`, "")
 		picture(t, tab, fmt.Sprint(name, "-", width))
 	}

@@ -62,7 +62,7 @@ func undos(t *testing.T, w *world, browser context.Context) {
 	})
 	t.Run("a later scale gets no time of the undo, and the list names both", func(t *testing.T) {
 		run(t, "scale deployment/undone --replicas=2", awaitReason("FieldConflict"))
-		tab := visit(t, "shop/undone", `//header//li[starts-with(., "FieldConflict, not synced since")]`)
+		tab := visit(t, "shop/undone", `//header//li[.="FieldConflict"]`)
 		expect(t, tab, `String(/\d/.test(document.querySelector(".card tbody td:last-child").innerText))`, "false")
 		expectInFilter(t, "blocked by 1 conflict, with its release undone")
 		run(t, "scale deployment/undone --replicas=1", awaitReason("ReleaseUndone"))
