@@ -27,6 +27,16 @@ func IsInHelmRelease(object metav1.Object) bool {
 	return object.GetAnnotations()[HelmReleaseAnnotation] != ""
 }
 
+// IsUpgradedByHand reports whether Helm itself has deployed an object, and not Argo CD or Flux.
+func IsUpgradedByHand(object metav1.Object) bool {
+	return IsInHelmRelease(object) && OfGitOpsTool(object) == ""
+}
+
+// IsInMovedChart reports whether deploy/samples/helm/applications.yaml has rendered an Application of a Helm release.
+func IsInMovedChart(app metav1.Object) bool {
+	return IsInHelmRelease(app) && app.GetAnnotations()["rendered-from"] != ""
+}
+
 // The field managers of Argo CD and of Flux's kustomize-controller.
 const (
 	ArgoCDManager = "argocd-controller"

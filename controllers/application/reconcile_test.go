@@ -189,7 +189,7 @@ func TestNewConflictIsReportedOnceCached(t *testing.T) {
 
 	// The cache catches up.
 	scaled := released.DeepCopy()
-	scaled.ResourceVersion, scaled.Spec.Replicas = "201", new(int32(5))
+	scaled.ResourceVersion, scaled.Spec.Replicas = "201", new(int32(1))
 	scaledByKubectl(scaled)
 	s.store(scaled)
 	reconcileExpectingNoRetry(t, r)

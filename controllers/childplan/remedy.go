@@ -8,7 +8,6 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/childplan/hotfix"
@@ -28,12 +27,10 @@ func (u UndoConflict) Fact(app *v1alpha1.Application) string {
 
 // Speller writes the parts of a remedy that differ between the operator and the plugin.
 type Speller interface {
-	// Line is the setting of spec.replacesHotfix.
-	Line(hotfix.Offer) string
+	// Line returns the result of [hotfix.Offer.Line] as the remedy shows it.
+	Line(line string) string
 	// Fields lists fields of the Deployment.
 	Fields([]fieldpath.Path) string
-	// TakeShared is the plugin's command take --shared.
-	TakeShared() string
 }
 
 // Remedy returns the sentences that lead from the conflicts on the pods to a released fix. Without an undo, it returns "" if
@@ -44,73 +41,90 @@ func Remedy(app *v1alpha1.Application, deployment hotfix.Child, undo UndoConflic
 	if !isOffered {
 		return when(undo != NoUndo, "First "+revert)
 	}
-	fix := setLine(offer, "the spec of your fix"+conditionsOfFix(deployment), speller)
+	fix := releaseWith(app, offer, "your fix"+conditionsOfFix(app, deployment), speller)
 
-	if !fieldmanager.IsInHelmRelease(app) {
-		if undo == NoUndo {
-			return "To discard the hotfix, " + fix
-		}
+	// If any part of an upgrade fails, Helm can restore its last revision. That must have the running pods by then.
+	isInHelmRelease := fieldmanager.IsInHelmRelease(app)
+	switch {
+	case isInHelmRelease && undo != NoUndo:
+		return "First " + revert + ". Then " + fix
+	case isInHelmRelease:
+		return "If the hotfix works, first upgrade with only the values that this service now runs, so that a Helm rollback keeps them. " +
+			"To replace the hotfix, " + fix
+	case undo != NoUndo:
 		return "To release a fix, " + fix + ". Without a fix, " + revert
+	default:
+		return "To replace the hotfix, " + fix
 	}
-
-	// If any part of the upgrade fails, Helm can restore its last revision. That must have the running pods by then.
-	steps := "If the hotfix works, first deploy only the values that now run, so that a Helm rollback keeps them. To discard the hotfix, " + fix
-	if undo != NoUndo {
-		steps = "First " + revert + ". Then " + fix
-	}
-	isShared := hotfix.PolicyOf(app) == v1alpha1.HotfixShare
-	return steps + when(isShared, ". If your chart cannot set that field, run "+speller.TakeShared()+" before the fix")
 }
 
 // RemedyOfShared says how to change pod fields that a hotfix shares with the operator, because its values are in the spec.
-func RemedyOfShared(offer hotfix.Offer, speller Speller) string {
-	return "To change or remove them, " + setLine(offer, "the spec of that release", speller)
+// The plugin's keep command may have copied those values. No object shows whether Helm's values have them too, and until they do,
+// only the hotfix's claims protect them.
+func RemedyOfShared(app *v1alpha1.Application, offer hotfix.Offer, speller Speller) string {
+	return when(fieldmanager.IsUpgradedByHand(app), "If no Helm upgrade with their live values has passed yet, run one first. ") +
+		RemedyOfKept(app, offer, speller)
 }
 
-// UpgradeFirst precedes each step that ends the claim on a value which the plugin's keep command may have copied into the spec.
-// No object shows whether Helm's values have it too, and until they do, only that claim protects it.
-func UpgradeFirst(app *v1alpha1.Application) string {
-	return when(IsUpgradedByHand(app), "If no Helm upgrade with their live values has passed yet, run one first")
-}
-
-// IsUpgradedByHand reports whether Helm itself deploys an Application, and not Argo CD or Flux.
-func IsUpgradedByHand(app *v1alpha1.Application) bool {
-	return fieldmanager.IsInHelmRelease(app) && fieldmanager.OfGitOpsTool(app) == ""
+// RemedyOfKept is [RemedyOfShared] for a screen that has already asked for a release with the kept values.
+func RemedyOfKept(app *v1alpha1.Application, offer hotfix.Offer, speller Speller) string {
+	return "To change or remove them, " + releaseWith(app, offer, "that release", speller)
 }
 
 // RevertOfUndo follows a condition. An earlier manifest or Helm revision would also take back later changes, such as a count, a stop,
 // or another service's release. And the undone release may have committed a hotfix, such as more memory, which the earlier pods have too.
 func RevertOfUndo(app *v1alpha1.Application, isEntranceWaiting bool) string {
-	place, verb := "the manifest or Helm values", "deploy"
-	if fieldmanager.OfGitOpsTool(app) != "" {
-		place, verb = "Git", "commit"
+	var revert string
+	switch {
+	case fieldmanager.IsUpgradedByHand(app): // the chart's other services may share the bad release's tag
+		revert = "give only this service the values of its running pods, and upgrade"
+	case fieldmanager.IsInHelmRelease(app):
+		revert = "give only this service the values of its running pods in Git, and commit only that"
+	case fieldmanager.OfGitOpsTool(app) != "":
+		revert = "revert all changes of the undone release in Git, except hotfixes that the running pods have, and commit only that"
+	default:
+		revert = "revert all changes of the undone release in the manifest or Helm values, except hotfixes that the running pods have, and deploy only that"
 	}
-	revert := "revert all changes of the undone release in " + place + ", except hotfixes that the running pods have, and " + verb + " only that"
 	return revert + when(isEntranceWaiting, ". In that revert, also take back any new or changed load balancer, node port or route, or it publishes the earlier pods")
 }
 
-// setLine says "set" and not "add", because the file may have an older line, and kustomize rejects a repeated key.
-func setLine(offer hotfix.Offer, place string, speller Speller) string {
-	step := "set " + speller.Line(offer) + " in " + place
+// releaseWith is the step that gives a release the time of a hotfix. It says "set" and not "add", because the file may have an older
+// time, and kustomize rejects a repeated key.
+func releaseWith(app *v1alpha1.Application, offer hotfix.Offer, release string, speller Speller) string {
+	line := speller.Line(offer.Line(app))
+	step, source := "set "+line+" in the spec of "+release, "that spec has"
+	if fieldmanager.IsInHelmRelease(app) {
+		step, source = "set "+line+" in the chart or its values, together with "+release, "your values have"
+	}
+	if fieldmanager.IsInMovedChart(app) && fieldmanager.IsUpgradedByHand(app) {
+		step = "pass " + line + " to the upgrade with " + release
+	}
 	if len(offer.Unshown) == 0 {
 		return step
 	}
-	return step + ". That also discards these live values, unless that spec has them: " + speller.Fields(offer.Unshown)
+	return step + ". That also discards these live values, unless " + source + " them: " + speller.Fields(offer.Unshown)
 }
 
 // conditionsOfFix names the steps without which [Action.holdsPodsBack] keeps the hotfix.
-func conditionsOfFix(deployment hotfix.Child) string {
+func conditionsOfFix(app *v1alpha1.Application, deployment hotfix.Child) string {
 	live, err := decode.As[appsv1.Deployment](deployment.Live)
 	if err != nil {
 		return "" // unreachable for a child that could be planned
 	}
-	return when(FixNeedsZeroReplicas(live, deployment.Conflicts), ", with replicas: 0") + when(live.Spec.Paused, ", and run kubectl rollout resume")
+	return when(FixNeedsZeroReplicas(live, deployment.Conflicts), ", with "+ZeroCount(app)) + when(live.Spec.Paused, ", and run kubectl rollout resume")
+}
+
+// ZeroCount names the setting that keeps an Application stopped. The services of a chart often share one count.
+func ZeroCount(app *v1alpha1.Application) string {
+	if fieldmanager.IsInHelmRelease(app) {
+		return "a count of 0 for only this service"
+	}
+	return "replicas: 0"
 }
 
 // FixNeedsZeroReplicas reports whether the spec of a fix needs replicas: 0 beside spec.replacesHotfix.
 func FixNeedsZeroReplicas(live *appsv1.Deployment, conflicts []ownership.Conflict) bool {
-	isOnCount := func(c ownership.Conflict) bool { return c.Path.Equals(desired.ReplicasPath) }
-	return ptr.Deref(live.Spec.Replicas, 1) == 0 && slices.ContainsFunc(conflicts, isOnCount)
+	return ptr.Deref(live.Spec.Replicas, 1) == 0 && slices.ContainsFunc(conflicts, IsOnCount)
 }
 
 func when(holds bool, text string) string {
@@ -122,8 +136,12 @@ func when(holds bool, text string) string {
 
 // SourceOf ends a sentence that puts a value into the place from which an Application is deployed.
 func SourceOf(app *v1alpha1.Application) string {
-	if fieldmanager.OfGitOpsTool(app) != "" {
+	switch {
+	case fieldmanager.OfGitOpsTool(app) != "":
 		return "the Application in Git"
+	case fieldmanager.IsInHelmRelease(app):
+		return "the Helm values of only this service, and upgrade"
+	default:
+		return "the Application's manifest or Helm values, and deploy that"
 	}
-	return "the Application's manifest or Helm values, and deploy that"
 }

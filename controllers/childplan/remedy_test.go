@@ -17,9 +17,7 @@ import (
 // lastElements spells a field as the last element of its path.
 type lastElements struct{}
 
-func (lastElements) Line(offer hotfix.Offer) string { return offer.Line() }
-
-func (lastElements) TakeShared() string { return "TAKE" }
+func (lastElements) Line(line string) string { return line }
 
 func (lastElements) Fields(paths []fieldpath.Path) string {
 	var names []string
@@ -46,11 +44,12 @@ func datedInput(t *testing.T, c hotfixCase) childplan.Input {
 func TestRemedyFitsTheHotfixAndTheTool(t *testing.T) {
 	const (
 		set     = `set replacesHotfix: "2027-01-09T03:12:45Z" in the spec of your fix`
-		discard = "To discard the hotfix, " + set
+		discard = "To replace the hotfix, " + set
 		also    = ". That also discards these live values, unless that spec has them: "
 		revert  = "revert all changes of the undone release in the manifest or Helm values, except hotfixes that the running pods have, and deploy only that"
 		inGit   = "revert all changes of the undone release in Git, except hotfixes that the running pods have, and commit only that"
-		ifOld   = ". If your chart cannot set that field, run TAKE before the fix"
+		inChart = `set replacesHotfix: "2027-01-09T03:12:45Z" in the chart or its values, together with your fix`
+		ifWorks = "If the hotfix works, first upgrade with only the values that this service now runs, so that a Helm rollback keeps them. To replace the hotfix, "
 	)
 	args := inContainer("args: [hot]")
 	for name, row := range map[string]struct {
@@ -86,17 +85,29 @@ func TestRemedyFitsTheHotfixAndTheTool(t *testing.T) {
 		},
 		"an undo under Helm": {
 			patch: args, after: "args: [fix]", undo: childplan.UndoOfRelease, mark: fieldmanager.HelmReleaseAnnotation,
-			want: "First " + revert + ". Then " + set + ifOld,
+			want: "First give only this service the values of its running pods, and upgrade. Then " + inChart,
 		},
 		"a hotfix under Helm": {
 			patch: args, after: "args: [fix]", mark: fieldmanager.HelmReleaseAnnotation,
-			want: "If the hotfix works, first deploy only the values that now run, so that a Helm rollback keeps them. " + discard + ifOld,
+			want: ifWorks + inChart,
+		},
+		"a stop under Helm": {
+			patch: "replicas: 0, " + args, after: "replicas: 2, args: [fix]", mark: fieldmanager.HelmReleaseAnnotation,
+			want: ifWorks + inChart + ", with a count of 0 for only this service",
+		},
+		"a hotfix in a moved chart": {
+			patch: args, after: "args: [fix]", mark: fieldmanager.HelmReleaseAnnotation + " rendered-from",
+			want: ifWorks + "pass --set replacesHotfix.web=2027-01-09T03:12:45Z to the upgrade with your fix",
+		},
+		"a hotfix in a moved chart under Flux": {
+			patch: args, after: "args: [fix]", mark: fieldmanager.HelmReleaseAnnotation + " rendered-from " + fieldmanager.FluxHelmReleaseLabel,
+			want: ifWorks + `set replacesHotfix: {web: "2027-01-09T03:12:45Z"} in the chart or its values, together with your fix`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := datedInput(t, row.hotfixCase)
-			if row.mark != "" {
-				metav1.SetMetaDataAnnotation(&in.App.ObjectMeta, row.mark, "shop")
+			for mark := range strings.FieldsSeq(row.mark) {
+				metav1.SetMetaDataAnnotation(&in.App.ObjectMeta, mark, "shop")
 			}
 			if row.isOlder {
 				in.App.CreationTimestamp.Time = in.App.CreationTimestamp.AddDate(0, 0, 1)

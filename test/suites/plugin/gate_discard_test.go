@@ -23,7 +23,7 @@ var _ = Describe("The gate offers to discard a hotfix that has set a password", 
 		stopped := job.try(ctx, "image: 'a:fix'")
 		Expect(stopped.code).NotTo(BeZero())
 		Expect(stopped.stdout + stopped.stderr).NotTo(ContainSubstring(password))
-		Expect(oneLine(stopped.stderr)).To(ContainSubstring("To discard the hotfix, set replacesHotfix"))
+		Expect(oneLine(stopped.stderr)).To(ContainSubstring("To replace the hotfix, set replacesHotfix"))
 		Expect(stopped.stderr).NotTo(ContainSubstring("edit that object"), "an edit of the pods would roll out unwatched")
 
 		job.expectRelease(ctx, lineIn(stopped.stderr))

@@ -48,7 +48,7 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 	const (
 		undo   = "rollout undo NAME"
 		remedy = "To end the conflict, choose a value that works. Put it into both the Deployment and the Application's manifest or Helm values"
-		onPods = "To keep a value, put it into the manifest. To discard the hotfix, set replacesHotfix"
+		onPods = "To keep a value, put it into the manifest. To replace the hotfix, set replacesHotfix"
 		absorb = "hotfixPolicy: Absorb"
 		share  = "hotfixPolicy: Share" // its messages are the longest
 	)

@@ -72,7 +72,7 @@ func application(name, kind, field, manager, subresource string) page.Applicatio
 				Owners: []conflicts.Owner{{Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate,
 					Subresource: subresource, Since: &metav1.Time{Time: now.Add(-time.Hour)}}},
 			}},
-			Fix:      &conflicts.Fix{Advice: name, Lines: []string{`replacesHotfix: "2026-01-01T11:00:00Z"`, name}},
+			Fix:      &conflicts.Fix{Place: "the spec of your fix", Advice: name, Lines: []string{`replacesHotfix: "2026-01-01T11:00:00Z"`, name}},
 			Commands: [][2]string{{"To deploy the spec's values", "kubectl application take web --all"}},
 		},
 		Tree:      tree.Row{Children: []tree.Row{{Name: "Deployment/" + name, Status: name, Children: []tree.Row{{Name: "ReplicaSet/" + name, Image: name}}}}},

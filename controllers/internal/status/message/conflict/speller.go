@@ -23,9 +23,7 @@ func hotfixChild(r *outcome.Result) hotfix.Child {
 // speller is the childplan.Speller of the status.
 type speller struct{ app *v1alpha1.Application }
 
-func (speller) Line(offer hotfix.Offer) string { return offer.Line() }
-
-func (s speller) TakeShared() string { return takeSharedCommand(s.app) }
+func (speller) Line(line string) string { return line }
 
 func (s speller) Fields(paths []fieldpath.Path) string {
 	return phrase.And(phrase.Fields(s.app, paths)) + when(len(paths) > phrase.MaxListed, ", see the Deployment's managedFields")

@@ -6,6 +6,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/fieldmanager"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/app/snapshot"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -14,26 +15,18 @@ import (
 	"mycompany.io/application-operator/controllers/childplan/hotfix"
 )
 
-// Speller is the childplan.Speller of the plugin, for the Application with a name.
-type Speller struct {
-	Target shell.Target
-	Name   string
-}
+// Speller is the childplan.Speller of the plugin.
+type Speller struct{}
 
 // Line returns the whole line.
-func (Speller) Line(offer hotfix.Offer) string { return offer.Line() }
-
-// TakeShared returns the command with the user's flags.
-func (s Speller) TakeShared() string {
-	return s.Target.Kubectl("application", "take", s.Name, "--shared")
-}
+func (Speller) Line(line string) string { return line }
 
 // Fields lists all fields.
 func (Speller) Fields(paths []fieldpath.Path) string { return words.Paths(paths, len(paths)) }
 
 // Replacement returns the advice on spec.replacesHotfix, if that field would end the conflicts on the pods. [Undo] has its own.
 func Replacement(target shell.Target, s *snapshot.State, found []Conflict) []Caution {
-	remedy := remedyForPods(s, found, childplan.NoUndo, Speller{Target: target, Name: s.App.Name})
+	remedy := remedyForPods(target, s, found, childplan.NoUndo, Speller{})
 	if remedy == "" {
 		return nil
 	}
@@ -41,7 +34,7 @@ func Replacement(target shell.Target, s *snapshot.State, found []Conflict) []Cau
 }
 
 // RemedyOfShared returns the advice on spec.replacesHotfix for the fields that other managers share with the operator, or "".
-func RemedyOfShared(target shell.Target, s *snapshot.State, shared []ownership.Conflict) string {
+func RemedyOfShared(s *snapshot.State, shared []ownership.Conflict) string {
 	if s.Deployment == nil {
 		return ""
 	}
@@ -49,11 +42,11 @@ func RemedyOfShared(target shell.Target, s *snapshot.State, shared []ownership.C
 	if !isOffered {
 		return ""
 	}
-	return childplan.RemedyOfShared(offer, Speller{Target: target, Name: s.App.Name})
+	return childplan.RemedyOfShared(s.App, offer, Speller{})
 }
 
 // remedyForPods is childplan.Remedy for the Deployment of a state, followed by the step for the conflicts that it does not end.
-func remedyForPods(s *snapshot.State, found []Conflict, undo childplan.UndoConflict, speller childplan.Speller) string {
+func remedyForPods(target shell.Target, s *snapshot.State, found []Conflict, undo childplan.UndoConflict, speller childplan.Speller) string {
 	isEntranceWaiting := undo != childplan.NoUndo && s.WaitingEntrances() != "" // only a revert needs this plan
 	remedy := childplan.Remedy(s.App, deploymentOf(s, found), undo, isEntranceWaiting, speller)
 	switch {
@@ -62,8 +55,9 @@ func remedyForPods(s *snapshot.State, found []Conflict, undo childplan.UndoConfl
 	case !blocksBeyondPods(found), slices.ContainsFunc(found, isAtZero): // a stopped release has its own caution
 		return remedy + "."
 	}
+	takeShared := target.Kubectl("application", "take", s.App.Name, "--shared")
 	return remedy + ". The other conflicts must end too: for each, put the same value into the live object and into the manifest." +
-		underShare(s, " Also set hotfixPolicy: Absorb, or they can return.") + underHelm(s, " Then run "+speller.TakeShared()+", or they can return.")
+		underShare(s, " Also set hotfixPolicy: Absorb, or they can return.") + underHelm(s, " Then run "+takeShared+", or they can return.")
 }
 
 // blocksBeyondPods reports whether a child stays blocked once the conflicts on the pods have ended.
@@ -75,8 +69,9 @@ func blocksBeyondPods(found []Conflict) bool {
 type Fix struct {
 	// Advice has the steps. It names the field, but not its value.
 	Advice string
-	// Lines belong into the spec of the fix. The first one is replacesHotfix.
+	// Lines belong into the Place, which is the spec of the fix or its upgrade. The first one has replacesHotfix.
 	Lines []string
+	Place string
 }
 
 // fixOf returns nil if spec.replacesHotfix would not end the conflicts on the pods.
@@ -86,7 +81,11 @@ func fixOf(target shell.Target, s *snapshot.State, found []Conflict, undo childp
 	if !isOffered {
 		return nil
 	}
-	fix := &Fix{Advice: remedyForPods(s, found, undo, withoutValue{Speller{Target: target, Name: s.App.Name}}), Lines: []string{offer.Line()}}
+	fix := &Fix{Advice: remedyForPods(target, s, found, undo, withoutValue{}), Lines: []string{offer.Line(s.App)}, Place: "the spec of your fix"}
+	if fieldmanager.IsInMovedChart(s.App) {
+		fix.Place = "the upgrade with your fix"
+		return fix // only the chart knows the name of its count
+	}
 	if s.Deployment != nil && childplan.FixNeedsZeroReplicas(s.Deployment, deployment.Conflicts) {
 		fix.Lines = append(fix.Lines, "replicas: 0")
 	}
@@ -96,7 +95,7 @@ func fixOf(target shell.Target, s *snapshot.State, found []Conflict, undo childp
 // withoutValue spells the Advice of a Fix.
 type withoutValue struct{ Speller }
 
-func (withoutValue) Line(hotfix.Offer) string { return "replacesHotfix" }
+func (withoutValue) Line(string) string { return "replacesHotfix" }
 
 // deploymentOf describes the Deployment to package hotfix. The result is empty if the spec is invalid.
 func deploymentOf(s *snapshot.State, found []Conflict) hotfix.Child {
