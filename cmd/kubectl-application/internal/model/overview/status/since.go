@@ -26,8 +26,6 @@ func problemSince(s *snapshot.State, found problem, conflicting []conflicts.Conf
 	}
 	isBlocked := slices.ContainsFunc(conflicts.ByObject(conflicting), conflicts.Group.Blocks)
 	switch {
-	case synced.Reason == v1alpha1.ReasonPaused: // the condition changes only once the pause holds something back
-		return nil
 	case len(conflicting) > 0 && childplan.ReportedReleases(s.App).IsUndone(): // either of the two problems can be the older one
 		return nil
 	case len(conflicting) > 0 && synced.Reason == v1alpha1.ReasonFieldConflict:

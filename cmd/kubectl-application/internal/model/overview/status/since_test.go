@@ -98,7 +98,7 @@ func TestASecondProblemDoesNotGetTheTimeOfTheFirst(t *testing.T) {
 		"a hotfix, and a stop without a conflict": {changes: changes{blocked, scaledToZero}, conflicts: hotfix, want: times{Synced: &first}},
 		"a hotfix, and the loss of all pods":      {changes: changes{blocked, down}, conflicts: hotfix, want: times{Synced: &first}},
 		"a hotfix, and a cut-off Service":         {changes: changes{blocked, cutOffSince(later)}, conflicts: hotfix, want: times{Synced: &first}},
-		"a pause, and failing pods":               {changes: changes{reports(v1alpha1.ReasonPaused), crashing, unreadySince(first)}},
+		"a pause, and failing pods":               {changes: changes{reports(v1alpha1.ReasonPaused), crashing, unreadySince(first)}, want: times{Synced: &first}},
 		"an ended conflict, and failing pods":     {changes: changes{crashing, unreadySince(earlier)}, want: times{Synced: &first}},
 		"a bad release, and another":              {changes: changes{crashing, unreadySince(first), releasedAt(later)}, want: times{Synced: &first}},
 	} {
