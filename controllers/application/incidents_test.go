@@ -17,7 +17,7 @@ func TestIncidentsOfUpToThreeSteps(t *testing.T) {
 	for _, policy := range incidentPolicies {
 		t.Run(string(policy), func(t *testing.T) {
 			t.Parallel()
-			checkIncidents(t, strings.ToLower(string(policy))+".txt", playAll(t, policy, 3))
+			checkIncidents(t, strings.ToLower(string(policy))+".txt", playAll(t, policy, 3, ""), "")
 		})
 	}
 }
@@ -28,19 +28,24 @@ func TestIncidentsOfFourSteps(t *testing.T) {
 	}
 	for _, policy := range incidentPolicies {
 		t.Run(string(policy), func(t *testing.T) {
-			if policy == v1alpha1.ConflictYield && os.Getenv("FULL") == "0" {
-				t.Skip("FULL=0 plays only the default policy")
+			var omitted incidents.Command
+			if os.Getenv("FULL") == "0" {
+				if policy == v1alpha1.ConflictYield {
+					t.Skip("FULL=0 plays only the default policy")
+				}
+				omitted = incidents.Scale1 // its rows are a third of the table, and the shorter ones are still played
 			}
 			t.Parallel()
 			isShorter := func(i incidents.Incident) bool { return len(i.Steps) <= 4 } // the first release is a step too
-			checkIncidents(t, strings.ToLower(string(policy))+"-four-steps.txt", slices.DeleteFunc(playAll(t, policy, 4), isShorter))
+			played := slices.DeleteFunc(playAll(t, policy, 4, omitted), isShorter)
+			checkIncidents(t, strings.ToLower(string(policy))+"-four-steps.txt", played, omitted)
 		})
 	}
 }
 
 // playAll returns each incident of up to a number of commands, followed by its continuations. It plays each from its start,
 // because the operator's memory cannot be copied. It also checks the promise that compares two incidents.
-func playAll(t *testing.T, policy v1alpha1.ConflictPolicy, commands int) (all []incidents.Incident) {
+func playAll(t *testing.T, policy v1alpha1.ConflictPolicy, commands int, omitted incidents.Command) (all []incidents.Incident) {
 	cluster := newIncidentCluster(t)
 	var extend func(incidents.Incident)
 	extend = func(start incidents.Incident) {
@@ -50,7 +55,7 @@ func playAll(t *testing.T, policy v1alpha1.ConflictPolicy, commands int) (all []
 			return
 		}
 		for _, command := range incidents.Commands {
-			if next, hasEffect := start.Then(command); hasEffect {
+			if next, hasEffect := start.Then(command); hasEffect && command != omitted {
 				extend(next)
 			}
 		}
@@ -62,8 +67,8 @@ func playAll(t *testing.T, policy v1alpha1.ConflictPolicy, commands int) (all []
 	return all[1:]
 }
 
-// checkIncidents checks the promises on each incident, and compares their rows with a recorded table.
-func checkIncidents(t *testing.T, file string, played []incidents.Incident) {
+// checkIncidents checks the promises on each incident, and compares their rows with those of a recorded table that lack the omitted command.
+func checkIncidents(t *testing.T, file string, played []incidents.Incident, omitted incidents.Command) {
 	t.Helper()
 	var table incidents.Table
 	for _, incident := range played {
@@ -75,6 +80,7 @@ func checkIncidents(t *testing.T, file string, played []incidents.Incident) {
 
 	const shown = 10
 	recorded := incidents.Parse(golden.Read(t, "incidents/"+file, table.String()))
+	recorded = slices.DeleteFunc(recorded, func(row incidents.Row) bool { return slices.Contains(strings.Fields(row.Commands), string(omitted)) })
 	if differences := table.Differences(recorded); len(differences) > 0 {
 		t.Errorf("%d rows of testdata/incidents/%s differ, and each is a user who is better or worse off. The shortest are:\n%s\n"+
 			"If that is intended, renew the tables, and read their diff:\n  go test ./controllers/application -run TestIncidents -update",
