@@ -41,7 +41,9 @@ var _ = Describe("If a policy rewrites the value of a hotfix, the message says s
 
 	DescribeTable("for a pinned image", func(ctx SpecContext, policy v1alpha1.ConflictPolicy, isPutBack, setsTime bool) {
 		var line string
-		specWith := func(image string) string { return fmt.Sprintf("{conflictPolicy: %s, image: '%s', %s}", policy, image, line) }
+		specWith := func(image string) string {
+			return fmt.Sprintf("{conflictPolicy: %s, image: '%s', %s}", policy, image, line)
+		}
 		pinImages(ctx)
 		expectNoConflict(ctx, specWith("a:1"))
 		kubectl(ctx, "set", "image", "deployment/web", "app=a:hot")
