@@ -143,6 +143,36 @@ var _ = Describe("spec.replacesHotfix", func() {
 		}
 	})
 
+	Context("brings back a removed probe that the spec still has,", func() {
+		// replaceEdit releases the probe with a:2, removes it together with a change of the image, and releases a fix.
+		replaceEdit := func(ctx SpecContext, image string) {
+			GinkgoHelper()
+			given(ctx, "{image: 'a:1', env: [{name: LOG, value: info}]}")
+			releasing("image: a:2")(ctx)
+			eventuallySynced(ctx)
+			editApp(ctx, "kubectl-edit", "livenessProbe: null, image: "+image)
+			line := lineOf(ctx, "kubectl-edit")
+			Eventually(ctx, application).Should(printing(line))
+
+			releasing("image: a:3, " + line)(ctx)
+			eventuallySynced(ctx)
+			Expect(podSpec(ctx).Containers).To(ConsistOf(And(HaveField("Image", "a:3"), HaveField("LivenessProbe", Not(BeNil())))))
+		}
+
+		It("with the Warning Restored after an ordinary hotfix", func(ctx SpecContext) {
+			replaceEdit(ctx, "a:hot")
+			Eventually(ctx, restoredFields).Should(ConsistOf(probeFields))
+		})
+
+		It("without that Warning after an undo", func(ctx SpecContext) {
+			replaceEdit(ctx, "a:1") // these are the pods of the first release
+
+			// Events are sent in order, so one that follows shows that no earlier one is missing.
+			removingVariable(ctx)
+			Eventually(ctx, restoredFields).Should(ConsistOf(variableFields))
+		})
+	})
+
 	It("replaces the hotfix of a mirrored image in one rollout", func(ctx SpecContext) {
 		pinImages(ctx)
 		write(ctx, first)
