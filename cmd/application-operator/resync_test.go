@@ -137,7 +137,7 @@ func (o resyncingOperator) testRest(t *testing.T) {
 	o.create(ctx, "conflicting", v1alpha1.ConflictAbort)
 	o.create(ctx, "yielding", v1alpha1.ConflictYield)
 	for name, reason := range map[string]string{"conflicting": v1alpha1.ReasonFieldConflict, "yielding": v1alpha1.ReasonFieldsYielded} {
-		o.Expect(o.MergeYAML(ctx, "kubectl", &appsv1.Deployment{ObjectMeta: named(name)}, "spec: {replicas: 4}")).To(Succeed())
+		o.Expect(o.MergeYAML(ctx, "kubectl", &appsv1.Deployment{ObjectMeta: named(name)}, "spec: {replicas: 1}")).To(Succeed())
 		o.awaitReason(ctx, name, reason)
 	}
 	o.awaitReconciles(9) // Events are sent in the background

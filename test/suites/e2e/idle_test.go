@@ -33,20 +33,20 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 			s.apply(ctx, fmt.Sprint("web-", n), "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
 		}
 		By("adding one Application with a conflict, one whose Deployment name is taken, and one that is paused")
-		s.apply(ctx, "conflicting", "image: '"+goodImage+"', replicas: 1")
+		s.apply(ctx, "conflicting", "image: '"+goodImage+"', replicas: 2")
 		s.apply(ctx, "paused", "image: '"+goodImage+"', replicas: 1")
 		s.kubectl(ctx, "create", "deployment", "taken", "--image=registry.example/other:1")
 		s.apply(ctx, "taken", "image: '"+goodImage+"'")
 		for _, name := range []string{"conflicting", "paused"} {
 			s.expectReady(ctx, name)
 		}
-		s.kubectl(ctx, "scale", "deployment/conflicting", "--replicas=2")
+		s.kubectl(ctx, "scale", "deployment/conflicting", "--replicas=1")
 		s.apply(ctx, "paused", "image: 'registry.example/web:2', replicas: 1, paused: true")
 
 		for n := range applications {
 			s.expectReady(ctx, fmt.Sprint("web-", n))
 		}
-		s.kubectl(ctx, "rollout", "status", "deployment/conflicting") // waits for the second pod
+		s.kubectl(ctx, "rollout", "status", "deployment/conflicting") // waits for the lower count
 		written := cluster.WithCode(200, 201)                         // with a stale cache, an apply to the taken name may be rejected
 		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).
 			To(HaveLen(applications), "each Service should be applied once")

@@ -54,7 +54,7 @@ var _ = DescribeTable("A working Service stays as it is, and takes the next rele
 		reason: v1alpha1.ReasonFieldConflict,
 	}),
 	Entry("if the pods restart while a conflict blocks the renaming of their port", failedChange{
-		before: "kubectl scale deployment/web --replicas=3",
+		before: "kubectl scale deployment/web --replicas=1",
 		second: "image: web:1, port: 80, portName: http",
 		after:  "kubectl rollout restart deployment/web",
 		reason: v1alpha1.ReasonFieldConflict,

@@ -17,7 +17,7 @@ import (
 
 var _ = It("While the watches of the children lag, the operator keeps reporting a conflict that it has seen", func(ctx SpecContext) {
 	const (
-		spec     = "{image: 'registry.example/web:1', replicas: 1, port: 8080, expose: ClusterIP}"
+		spec     = "{image: 'registry.example/web:1', replicas: 2, port: 8080, expose: ClusterIP}"
 		conflict = "False/" + v1alpha1.ReasonFieldConflict
 	)
 	// Each Application is named after the resource that gets its hotfix.
@@ -42,12 +42,12 @@ var _ = It("While the watches of the children lag, the operator keeps reporting 
 		Expect(env.MergeYAML(ctx, "editor", child, "{metadata: {annotations: {note: a}}}")).To(Succeed())
 	}
 	beforeHotfixes := must(takeSnapshot(ctx)).services[service.Name].ResourceVersion
-	Expect(env.MergeYAML(ctx, "kubectl-edit", deployment, "{spec: {replicas: 5}}")).To(Succeed())
+	Expect(env.MergeYAML(ctx, "kubectl-edit", deployment, "{spec: {replicas: 1}}")).To(Succeed())
 	Expect(env.MergeYAML(ctx, "kubectl-edit", service, "{spec: {type: NodePort}}")).To(Succeed())
 
 	By("revealing the hotfixes through a release, and reverting it")
-	apply(ctx, deployment.Name, "{image: 'registry.example/web:2', replicas: 1, port: 8080, expose: ClusterIP}")
-	apply(ctx, service.Name, "{image: 'registry.example/web:1', replicas: 1, port: 8080, servicePort: 80, expose: ClusterIP}")
+	apply(ctx, deployment.Name, "{image: 'registry.example/web:2', replicas: 2, port: 8080, expose: ClusterIP}")
+	apply(ctx, service.Name, "{image: 'registry.example/web:1', replicas: 2, port: 8080, servicePort: 80, expose: ClusterIP}")
 	Eventually(ctx, syncedStates).Should(HaveExactElements(conflict))
 	applyAll(ctx, resources, spec)
 	Eventually(ctx, syncedStates).Should(HaveExactElements(conflict))

@@ -93,7 +93,7 @@ spec:
 
 	It("when the other manager sets the desired value while the operator is down", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		scale(ctx, "kubectl", 3)
+		scale(ctx, "kubectl", 1)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 
 		whileOperatorIsDown(ctx, func() { scale(ctx, "kubectl", 2) })

@@ -57,7 +57,7 @@ func readGauge(ctx context.Context, url string) (conflictGauge, error) {
 }
 
 var _ = Describe("A conflict", suite.Core, func() {
-	const spec = "{image: registry.example/web:1, replicas: 2, env: [{name: A, value: ours}], conflictPolicy: %s, hotfixPolicy: Share}"
+	const spec = "{image: registry.example/web:1, replicas: 8, env: [{name: A, value: ours}], conflictPolicy: %s, hotfixPolicy: Share}"
 
 	for _, policy := range []string{"Abort", "Yield"} {
 		reason := map[string]string{"Abort": v1alpha1.ReasonFieldConflict, "Yield": v1alpha1.ReasonFieldsYielded}[policy]
@@ -90,7 +90,7 @@ var _ = Describe("A conflict", suite.Core, func() {
 			By("resolving the two conflicts one after the other")
 			editApp(ctx, "ops", "env: [{name: A, value: ours}]")
 			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(HaveLen(3))
-			scale(ctx, "kubectl", 2)
+			scale(ctx, "kubectl", 8)
 			eventuallySynced(ctx)
 			Eventually(ctx, eventReasons).Should(ConsistOf("Warning "+reason, "Warning "+reason, "Warning "+reason, "Normal Synced"))
 			Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
@@ -152,13 +152,13 @@ var _ = Describe("A conflict", suite.Core, func() {
 		By("checking that no retry is sent for longer than the maximum back-off")
 		mark := auditMark()
 		Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(maxBackoff + quietPeriod).Should(BeEmpty())
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 8)
 		eventuallySynced(ctx)
 	})
 
 	It("blocks only the affected child, and causes no requests while it lasts", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, hotfixPolicy: Share}")
-		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
+		kubectl(ctx, "scale", "deployment/web", "--replicas=1")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: ClusterIP, serviceLabels: {team: shop}, hotfixPolicy: Share}")
 		Eventually(ctx, service).Should(HaveField("Labels", HaveKeyWithValue("team", "shop")))

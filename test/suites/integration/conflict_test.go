@@ -37,12 +37,12 @@ var _ = Describe("A field that another manager owns with another value", suite.C
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:hotfix"))
 	})
 
-	It("is reported and left unchanged after kubectl scale", func(ctx SpecContext) {
+	It("is reported and left unchanged after kubectl has scaled down", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
-		kubectl(ctx, "scale", "deployment/web", "--replicas=5")
+		kubectl(ctx, "scale", "deployment/web", "--replicas=1")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)))
 	})
 
 	It("is reported and left unchanged in a Service", func(ctx SpecContext) {

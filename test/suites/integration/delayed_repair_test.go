@@ -71,9 +71,9 @@ var _ = Describe("When a conflict ends, the Event Restored", func() {
 		Entry("a probe that the conflicting write has removed", probeFields, editing("image: a:fix, livenessProbe: null"), editing("image: a:1")),
 		Entry("a probe that the ending write has removed", probeFields, editing("image: a:fix"), editing("image: a:1, livenessProbe: null")),
 		Entry("only the probe if an edit of the spec ends the conflict", probeFields,
-			scalingTo(5), removingProbe, releasing("image: a:2, replicas: 5, args: [new]")),
+			scalingTo(1), removingProbe, releasing("image: a:2, replicas: 1, args: [new]")),
 		Entry("a probe that was removed while a release waited", probeFields,
-			scalingTo(5), releasing("image: a:2, replicas: 2, args: [new]"), removingProbe, scalingTo(2)),
+			scalingTo(1), releasing("image: a:2, replicas: 2, args: [new]"), removingProbe, scalingTo(2)),
 		Entry("a probe that was removed during a pause", probeFields, releasing(first+", paused: true"), removingProbe, releasing(first)),
 		Entry("the conflicting variable if it was removed", variableFields, changingVariable, removingVariable),
 		Entry("a yielded variable if it was removed", variableFields, releasing(first+", conflictPolicy: Yield"), changingVariable, removingVariable),
@@ -88,11 +88,11 @@ var _ = Describe("When a conflict ends, the Event Restored", func() {
 		editApp(ctx, "kubectl-edit", "livenessProbe: null")
 		Eventually(ctx, restoredFields).Should(ConsistOf(probeFields))
 	},
-		Entry("the fields of a release that has waited", scalingTo(5), releasing("image: a:2, replicas: 2, args: [new]"), scalingTo(2)),
+		Entry("the fields of a release that has waited", scalingTo(1), releasing("image: a:2, replicas: 2, args: [new]"), scalingTo(2)),
 		Entry("a release of an unowned count that has waited",
 			editing("image: a:fix"), scalingTo(0), scalingTo(2), releasing("image: a:fix, replicas: 2"), releasing("image: a:fix, replicas: 4")),
 		Entry("values whose claims were dropped one by one",
-			scalingTo(5), changingVariable, droppingClaimsOf("kubectl-edit"), droppingClaimsOf("kubectl")),
+			scalingTo(1), changingVariable, droppingClaimsOf("kubectl-edit"), droppingClaimsOf("kubectl")),
 		Entry("a value that a controller has released",
 			repairStep(func(ctx SpecContext) {
 				applyDeployment(ctx, "tuner", podTemplate+"containers: [{name: app, env: [{name: LOG, value: debug}]}]", client.ForceOwnership)
@@ -100,6 +100,6 @@ var _ = Describe("When a conflict ends, the Event Restored", func() {
 			repairStep(func(ctx SpecContext) { applyDeployment(ctx, "tuner", "") })),
 		Entry("an image that admission rewrites",
 			repairStep(func(ctx SpecContext) { pinImages(ctx) }), releasing("image: a:2, replicas: 2"),
-			scalingTo(5), releasing("image: a:3, replicas: 2"), scalingTo(2)),
+			scalingTo(1), releasing("image: a:3, replicas: 2"), scalingTo(2)),
 	)
 })

@@ -31,30 +31,30 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 		Entry("the replicas conflict and the spec renames the port",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, portName: http, expose: ClusterIP}",
-			func(ctx SpecContext) { scale(ctx, "kubectl", 3) },
+			func(ctx SpecContext) { scale(ctx, "kubectl", 1) },
 			func(ctx SpecContext) {
-				write(ctx, "{image: registry.example/web:1, replicas: 3, port: 8080, portName: http, expose: ClusterIP}")
+				write(ctx, "{image: registry.example/web:1, replicas: 1, port: 8080, portName: http, expose: ClusterIP}")
 			}),
 		Entry("the replicas conflict, the spec renames the port, and a second port reaches no pod",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, service: {spec: {ports: [{name: metrics, port: 9090}]}}}",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, portName: http, expose: ClusterIP, service: {spec: {ports: [{name: metrics, port: 9090}]}}}",
-			func(ctx SpecContext) { scale(ctx, "kubectl", 3) },
+			func(ctx SpecContext) { scale(ctx, "kubectl", 1) },
 			func(ctx SpecContext) {
-				write(ctx, "{image: registry.example/web:1, replicas: 3, port: 8080, portName: http, expose: ClusterIP, service: {spec: {ports: [{name: metrics, port: 9090}]}}}")
+				write(ctx, "{image: registry.example/web:1, replicas: 1, port: 8080, portName: http, expose: ClusterIP, service: {spec: {ports: [{name: metrics, port: 9090}]}}}")
 			}),
 		Entry("the replicas conflict and the spec changes the port number",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, portName: '', expose: ClusterIP}",
 			"{image: registry.example/web:1, replicas: 2, port: 9090, portName: '', expose: ClusterIP}",
-			func(ctx SpecContext) { scale(ctx, "kubectl", 3) },
+			func(ctx SpecContext) { scale(ctx, "kubectl", 1) },
 			func(ctx SpecContext) {
-				write(ctx, "{image: registry.example/web:1, replicas: 3, port: 9090, portName: '', expose: ClusterIP}")
+				write(ctx, "{image: registry.example/web:1, replicas: 1, port: 9090, portName: '', expose: ClusterIP}")
 			}),
 		Entry("the replicas conflict and the spec changes a target port that no container declares",
 			"{image: registry.example/web:1, replicas: 2, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}",
 			"{image: registry.example/web:2, replicas: 2, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 9090}]}}}",
-			func(ctx SpecContext) { scale(ctx, "kubectl", 3) },
+			func(ctx SpecContext) { scale(ctx, "kubectl", 1) },
 			func(ctx SpecContext) {
-				write(ctx, "{image: registry.example/web:2, replicas: 3, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 9090}]}}}")
+				write(ctx, "{image: registry.example/web:2, replicas: 1, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 9090}]}}}")
 			}),
 		Entry("the container's port name is yielded to another manager",
 			"{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: Yield}",
@@ -139,7 +139,7 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 	It("the Service does not wait for a pod template that lacks only the default labels", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
 		given(ctx, "{image: registry.example/web:1, replicas: 2, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}")
-		scale(ctx, "kubectl", 3)
+		scale(ctx, "kubectl", 1)
 		write(ctx, "{image: registry.example/web:1, replicas: 2, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 9090}]}}}")
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("TargetPort.IntVal", BeEquivalentTo(9090)))))
 	})

@@ -191,14 +191,14 @@ var _ = Describe("spec.replicas", suite.Core, func() {
 		Expect(eventNotes(ctx, v1alpha1.ReasonRestored)).To(BeEmpty())
 	})
 
-	DescribeTable("replaces an unowned count that the status does not list:", func(ctx SpecContext, scaleToFive func(SpecContext)) {
+	DescribeTable("replaces an unowned count that the status does not list:", func(ctx SpecContext, scaleByHand func(SpecContext)) {
 		given(ctx, scaledSpec)
-		scaleToFive(ctx)
+		scaleByHand(ctx)
 		Eventually(ctx, deployment).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3))))
 		eventuallySynced(ctx)
 	},
 		Entry("the count of a scale whose claim was dropped by hand", func(ctx SpecContext) {
-			kubectl(ctx, "scale", "deployment/web", "--replicas=5")
+			kubectl(ctx, "scale", "deployment/web", "--replicas=2")
 			Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 			dropManager(ctx, "kubectl", deploymentStub())
 		}),

@@ -17,7 +17,7 @@ var _ = Describe("kubectl", func() {
 		for _, condition := range []string{"Ready", "Synced", "Available"} {
 			kubectl(ctx, "wait", "--for=condition="+condition, "application.application.mycompany.io/web", "--timeout=3m")
 		}
-		scale(ctx, "kubectl", 5)
+		scale(ctx, "kubectl", 1)
 		kubectl(ctx, "wait", "--for=condition=Stalled", "appl/web", "--timeout=3m")
 		kubectl(ctx, "wait", "--for=condition=Ready=false", "appl/web", "--timeout=3m")
 	})
@@ -35,7 +35,7 @@ var _ = Describe("kubectl", func() {
 		Expect(columns(0)).To(Equal([]string{"NAME", "IMAGE", "PHASE", "READY", "AVAILABLE", "SYNCED", "CONFLICTS", "AGE"}))
 		Expect(columns(1)).To(HaveExactElements("web", "registry.example/web:1", "Running", "True", "True", "Synced", MatchRegexp(`^\d+\w+$`)))
 
-		scale(ctx, "kubectl", 5)
+		scale(ctx, "kubectl", 1)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		Expect(columns(1)).To(HaveExactElements("web", "registry.example/web:1",
 			Not(BeEmpty()), "False", "True", "FieldConflict", "1", MatchRegexp(`^\d+\w+$`)))

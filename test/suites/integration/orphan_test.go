@@ -317,7 +317,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		consentTo(ctx, web, "deployment/web")
 		consentTo(ctx, web, "service/web")
 		eventuallySynced(ctx)
-		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 1}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, Not(BeEmpty())))
 		waitForQuiet()
 		before := children(ctx)

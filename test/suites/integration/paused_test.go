@@ -40,7 +40,7 @@ var _ = Describe("A paused Application", suite.Core, func() {
 		Expect(service(ctx)).To(beControlledBy(mustGet(ctx, application)), "the Service should not be deleted during the pause")
 
 		By("causing a conflict, which is also reported")
-		scale(ctx, "kubectl", 5)
+		scale(ctx, "kubectl", 1)
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", Equal([]v1alpha1.FieldConflict{
 			onDeployment(replicasField, "kubectl", byUpdate, "scale"),
 		})))

@@ -26,7 +26,7 @@ var _ = Describe("The message on a conflict", func() {
 			write(ctx, fmt.Sprintf(spec, 1, 2))
 			Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
 			running := liveImage(ctx)
-			scale(ctx, "kubectl", 5)
+			scale(ctx, "kubectl", 1)
 			Eventually(ctx, application).Should(beBlocked(Not(ContainSubstring("also deploys"))))
 			Eventually(ctx, conflictEvents).Should(HaveLen(1))
 
@@ -39,7 +39,7 @@ var _ = Describe("The message on a conflict", func() {
 			Expect(liveImage(ctx)).To(Equal(running))
 
 			By("keeping the hotfix")
-			write(ctx, fmt.Sprintf(spec, 2, 5))
+			write(ctx, fmt.Sprintf(spec, 2, 1))
 			Eventually(ctx, liveImage).Should(Equal(released))
 		},
 		Entry("without a policy", func(context.Context) {}, "registry.example/web:2"),

@@ -106,7 +106,7 @@ var _ = Describe("The conflict policy", func() {
 
 	It("can be switched between Abort and Yield while a conflict persists", func(ctx SpecContext) {
 		given(ctx, spec("Abort", 1))
-		scale(ctx, "kubectl", 5)
+		scale(ctx, "kubectl", 1)
 		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 		write(ctx, spec("Abort", 2))
 		Eventually(ctx, application).Should(haveConflicts(conflicting()))
@@ -137,7 +137,7 @@ var _ = Describe("The conflict policy", func() {
 
 	It("defaults to Abort, and accepts only Abort and Yield", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		scale(ctx, "kubectl", 5)
+		scale(ctx, "kubectl", 1)
 		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 		Expect(env.ApplyYAML(ctx, author, namespace, manifest(spec("Force", 1)))).To(MatchError(And(
 			ContainSubstring("spec.conflictPolicy"), ContainSubstring(`"Abort", "Yield"`))))
@@ -189,7 +189,7 @@ var _ = Describe("The conflict policy", func() {
 	It("Abort reports a field that another manager takes during the apply, and does not retry", func(ctx SpecContext) {
 		given(ctx, spec("Abort", 1))
 		addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
-			scale(ctx, "kubectl", 5)
+			scale(ctx, "kubectl", 1)
 			return true
 		})
 		mark := auditMark()
