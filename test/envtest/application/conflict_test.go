@@ -119,6 +119,28 @@ func TestOperatorShowsAConflictAndNeverForces(t *testing.T) {
 	f.wantDeployment(5, "web:2")
 }
 
+func TestOperatorReleasesBesidePodsThatAPersonHasAdded(t *testing.T) {
+	f := newFixture(t)
+	f.patch("kubectl-patch", f.deployment, `{"spec": {"replicas": 5}}`)
+	f.patch("user", f.app, `{"spec": {"image": "web:2"}}`)
+	f.waitForSynced(v1alpha1.ReasonFieldsYielded)
+	f.wantDeployment(5, "web:2")
+
+	// The count still belongs to kubectl, so its conflict stays listed.
+	conflicts := f.app.Status.Conflicts
+	if len(conflicts) != 1 || conflicts[0].Field != ".spec.replicas" || conflicts[0].Manager != "kubectl-patch" {
+		t.Errorf("got the conflicts %v, want one on .spec.replicas with kubectl-patch", conflicts)
+	}
+	if !slices.ContainsFunc(f.deployment.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == "kubectl-patch" }) {
+		t.Errorf("kubectl-patch no longer owns the replicas: %v", f.deployment.ManagedFields)
+	}
+
+	// A release that asks for another count is blocked.
+	f.patch("user", f.app, `{"spec": {"image": "web:3", "replicas": 3}}`)
+	f.waitForSynced(v1alpha1.ReasonFieldConflict)
+	f.wantDeployment(5, "web:2")
+}
+
 func TestOperatorAbsorbsASharedFieldOnlyIfTheSpecAsksForIt(t *testing.T) {
 	f := newFixture(t)
 	f.patch("kubectl-patch", f.deployment, `{"spec": {"replicas": 5}}`)
