@@ -20,8 +20,12 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 	}
 	var problems []*failure
 	pods, ports := expectedVerdict(s.app, deployment, s.children[deployment]), expectedVerdict(s.app, service, s.children[service])
-	if status, _ := s.app.Object["status"].(map[string]any); pods.mayBeRejected && condition(status, "Synced")["reason"] == reasonInvalid {
+	status, _ := s.app.Object["status"].(map[string]any)
+	if pods.mayBeRejected && condition(status, "Synced")["reason"] == reasonInvalid {
 		pods.reason = reasonInvalid
+	}
+	if pods.mayAwaitRelease && strings.Contains(fmt.Sprint(condition(status, "Synced")["message"]), "A repair waits") {
+		pods.applied, pods.reason = nil, reasonFieldConflict
 	}
 	if ports.reason == reasonResourceExists && s.children[deployment] == nil && s.children[service].GetLabels()["app.kubernetes.io/managed-by"] == operatorName &&
 		metav1.GetControllerOf(s.children[service]) == nil && strings.Contains(fmt.Sprint(s.app.Object["status"]), "during a restore") {
@@ -54,6 +58,7 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 		problems = append(problems, checkChild(kind, s.children[kind], verdicts[kind])...)
 	}
 	problems = append(problems, checkStatus(s.app, verdicts)...)
+	problems = append(problems, checkSyncedCount(s, pods)...)
 	return append(problems, checkApplicationFields(s.app)...)
 }
 

@@ -9,6 +9,7 @@
 // earlier versions, and the audit log, and checks the invariants that are listed in run.go:
 //
 //   - expect.go and check.go: the state that the children and the status must reach
+//   - addedpods.go: the count that blocks no release, and its record in the status
 //   - transitions.go: the changes that a single write of the operator may make
 //   - sent.go: that the values which other managers have sent stay, even if their claims end
 //   - rest.go: that the operator then stays idle, even after a restart

@@ -40,6 +40,9 @@ type verdict struct {
 	// mayBeRejected means that a stopped Deployment would be invalid with the spec. The operator applies it only if it has a release,
 	// which a snapshot does not show.
 	mayBeRejected bool
+	// mayAwaitRelease means that the Deployment has added pods, and lacks a field of the spec's pods. That is a conflict if the
+	// field was removed and no release has followed, which a snapshot does not show.
+	mayAwaitRelease bool
 }
 
 // The reasons of the Synced condition. If the children have different reasons, the condition has the most severe.
@@ -111,11 +114,14 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 	result.absorbs = absorbs(spec) && !isPaused(spec) && controls(app, live)
 	upToDate := isUpToDate(applied, flat, owners)
 	lost := len(conflicting) > 0 && !slices.ContainsFunc(conflicting, func(c conflict) bool { return c.owner.name != unknownName })
+	isBesideAddedPods := kind == deployment && hasOnlyAddedPods(app, live, conflicting)
+	result.mayAwaitRelease = isBesideAddedPods && !isPaused(spec) && lacksPodField(applied, flat)
+	isBlocked := len(conflicting) > 0 && !yields(spec) && !isBesideAddedPods
 	switch {
-	case isPaused(spec) && len(conflicting) > 0 && !yields(spec), isPaused(spec) && !upToDate:
+	case isPaused(spec) && isBlocked, isPaused(spec) && !upToDate:
 		result.reason = reasonPaused
 		return result
-	case len(conflicting) > 0 && !yields(spec):
+	case isBlocked:
 		result.reason = reasonFieldConflict
 		isOnOtherField := func(c conflict) bool { return c.field != replicasPath }
 		result.mayBeRejected = flat[replicasPath] == int64(0) && !slices.ContainsFunc(conflicting, isOnOtherField) && !valid(kind, after)
@@ -123,7 +129,8 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 		result.reason = reasonInvalid
 	default:
 		result.applied = applied
-		if len(conflicting) > 0 {
+		showsPause := isBesideAddedPods && isPaused(spec)
+		if len(conflicting) > 0 && !showsPause {
 			result.reason = reasonFieldsYielded
 			result.abandoned = isAbandoned(conflicting, flat[replicasPath] == int64(0))
 		}
