@@ -34,11 +34,11 @@ var _ = Describe("The warning webhook", func() {
 			return kubectl(ctx, "apply", "--namespace", namespace, "-f", application(spec))
 		}
 
-		Expect(kubectlApply("{image: registry.example/web:1, replicas: 2, port: 80, expose: ClusterIP}")).To(Equal(
+		Expect(kubectlApply("{image: registry.example/web:1, replicas: 8, port: 80, expose: ClusterIP}")).To(Equal(
 			"application.application.mycompany.io/web created\n"))
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 
-		By("scaling the Deployment with kubectl")
+		By("scaling the Deployment down with kubectl")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5", "--namespace", namespace)
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("FieldConflict"))
 		const warning = "Warning: spec.replicas will not take effect: .spec.replicas of Deployment web is owned by \"kubectl\" (Update, subresource scale)\n"
@@ -83,6 +83,51 @@ var _ = Describe("The warning webhook", func() {
 			Equal("application.application.mycompany.io/web configured\n"))
 	})
 
+	It("says beside added pods that a Deployment is not updated only if that is true", func(ctx SpecContext) {
+		namespace := newNamespace(ctx)
+		certificates := newCertificates()
+		address := reserveAddress()
+		start(ctx, "added", "--watch-namespaces="+namespace, "--webhook-bind-address="+address, "--webhook-cert-dir="+certificates.folder)
+		registerWebhook(ctx, namespace, address, certificates.authority())
+		const (
+			onCount = "Warning: spec.replicas will not take effect: " +
+				".spec.replicas of Deployment web is owned by \"kubectl\" (Update, subresource scale)\n"
+			notUpdated = "Warning: Deployment web is not updated while fields conflict; spec.conflictPolicy Yield would apply the other fields\n"
+			configured = "application.application.mycompany.io/web configured\n"
+		)
+		release := func(image string, replicas int, flags ...string) string {
+			file := application(fmt.Sprintf("{image: '%s', replicas: %d}", image, replicas))
+			return kubectl(ctx, append([]string{"apply", "--namespace", namespace, "-f", file}, flags...)...)
+		}
+		expectOutcome := func(reason, countAndImage string) {
+			GinkgoHelper()
+			Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal(reason))
+			Expect(kubectl(ctx, "get", "deployment/web", "--namespace", namespace,
+				"--output=jsonpath={.spec.replicas} {.spec.template.spec.containers[0].image}")).To(Equal(countAndImage))
+		}
+		release("web:1", 2)
+		expectOutcome("Synced", "2 web:1")
+		scale(ctx, namespace, "web", 4)
+		expectOutcome("FieldsYielded", "4 web:1")
+		Eventually(func() string { return release("web:2", 2, "--dry-run=server") }).Should(HavePrefix(onCount), "the webhook should be registered")
+
+		By("releasing with the same count, and then with a third one")
+		Expect(release("web:2", 2)).To(Equal(onCount + configured))
+		expectOutcome("FieldsYielded", "4 web:2")
+		Expect(release("web:3", 3)).To(Equal(onCount + notUpdated + configured))
+		expectOutcome("FieldConflict", "4 web:2")
+
+		By("returning to the earlier count, which unblocks the release")
+		Expect(release("web:3", 2)).To(Equal(onCount + configured))
+		expectOutcome("FieldsYielded", "4 web:3")
+
+		By("releasing beside a hotfix of the image too")
+		kubectl(ctx, "set", "image", "deployment/web", "app=web:hot", "--namespace", namespace)
+		expectOutcome("FieldConflict", "4 web:hot")
+		Expect(release("web:4", 2)).To(HaveSuffix(notUpdated + configured))
+		expectOutcome("FieldConflict", "4 web:hot")
+	})
+
 	It("names a field of spec.deployment by its path in the spec, and warns about an unknown field", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		certificates := newCertificates()
@@ -116,7 +161,7 @@ var _ = Describe("The warning webhook", func() {
 		address := reserveAddress()
 		start(ctx, "silent", "--watch-namespaces="+namespace, "--webhook-bind-address="+address, "--webhook-cert-dir="+certificates.folder)
 		registerWebhook(ctx, namespace, address, certificates.authority())
-		apply(ctx, namespace, "web", "{image: registry.example/web:1, replicas: 2}")
+		apply(ctx, namespace, "web", "{image: registry.example/web:1, replicas: 8}")
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 		scale(ctx, namespace, "web", 5)
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("FieldConflict"))
