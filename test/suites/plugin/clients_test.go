@@ -11,7 +11,7 @@ import (
 var _ = Describe("A change by an interactive client other than kubectl", func() {
 	DescribeTable("is kept by the command that ends the status message, and the next release rolls out:", func(ctx SpecContext, answers string) {
 		givenSynced(ctx, "{image: a:1, replicas: 2}")
-		scale(ctx, "k9s", 5)
+		scale(ctx, "k9s", 1)
 		awaitConflicts(ctx)
 		_, command, _ := strings.Cut(theApplication(ctx).Status.Message, ", run ")
 		r := pasteWithInput(ctx, command, answers)
@@ -21,7 +21,7 @@ var _ = Describe("A change by an interactive client other than kubectl", func() 
 			r = paste(ctx, commandsIn(r.stderr)[0])
 		}
 		Expect(r.code).To(BeZero(), r.stderr)
-		Expect(theApplication(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
+		Expect(theApplication(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)))
 		expectNextRelease(ctx, "replicas: 3")
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 	},

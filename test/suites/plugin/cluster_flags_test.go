@@ -29,7 +29,7 @@ func kubeconfigWithBrokenContext() string {
 
 var _ = DescribeTable("A printed command targets the cluster that the flags selected, in the output of", func(ctx SpecContext, args ...string) {
 	givenSynced(ctx, ourSpec)
-	scale(ctx, "kubectl", 7)
+	scale(ctx, "kubectl", 1)
 	awaitConflicts(ctx)
 	r := plugin(ctx, append(args, "--kubeconfig="+kubeconfigWithBrokenContext(), "--cluster=good", "--user=good")...)
 	printed := commandsIn(r.stdout + r.stderr)

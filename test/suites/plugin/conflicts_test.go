@@ -86,7 +86,7 @@ var _ = Describe("kubectl application conflicts", suite.Core, func() {
 		r := plugin(ctx, "conflicts", "--all-namespaces", "--output=table")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stdout).To(MatchRegexp(`(?m)^NAMESPACE +APPLICATION +OBJECT +FIELD +WANTED +LIVE +OWNER +SINCE$`))
-		Expect(r.stdout).To(MatchRegexp(`(?m)^` + namespace + ` +web +deployment/web +\.spec\.replicas +2 +5 +kubectl \(Update, scale\) +<unknown>$`))
+		Expect(r.stdout).To(MatchRegexp(`(?m)^` + namespace + ` +web +deployment/web +\.spec\.replicas +2 +1 +kubectl \(Update, scale\) +<unknown>$`))
 	})
 
 	It("reports a yielded field, and prints a command that takes it back", func(ctx SpecContext) {

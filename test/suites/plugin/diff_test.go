@@ -122,7 +122,7 @@ var _ = Describe("The diff command", suite.Core, func() {
 	It("reports that a conflict blocks the update of a child under Abort", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		blocked := "# deployment/web in namespace " + namespace + " would be left as it is, because updates are blocked by conflicts, under conflictPolicy Abort\n" +
-			"#   conflict: .spec.replicas is 5, desired 2, owned by \"kubectl\" (Update, subresource scale)\n"
+			"#   conflict: .spec.replicas is 1, desired 2, owned by \"kubectl\" (Update, subresource scale)\n"
 
 		stored := plugin(ctx, "diff", "web")
 		Expect(stored.code).To(Equal(1), stored.stderr)
@@ -156,7 +156,7 @@ var _ = Describe("The diff command", suite.Core, func() {
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, imagePullPolicy: Always, conflictPolicy: Yield", 1))
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("# deployment/web in namespace "+namespace+" would be changed\n"),
-			ContainSubstring(`#   conflict: .spec.replicas is 5, desired 3, owned by "kubectl" (Update, subresource scale), and is yielded under conflictPolicy Yield`),
+			ContainSubstring(`#   conflict: .spec.replicas is 1, desired 3, owned by "kubectl" (Update, subresource scale), and is yielded under conflictPolicy Yield`),
 			ContainSubstring("\n+        imagePullPolicy: Always\n"), Not(ContainSubstring("\n-  replicas"))))
 	})
 

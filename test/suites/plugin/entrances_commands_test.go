@@ -15,8 +15,8 @@ import (
 
 var _ = Describe("While a load balancer waits for a release,", withControllers, func() {
 	const (
-		running = "{image: 'a:1', args: [--plain], replicas: 1, port: 8080, expose: ClusterIP}"
-		release = "{image: 'a:1', args: [--require-login], replicas: 1, port: 8080, expose: LoadBalancer}"
+		running = "{image: 'a:1', args: [--plain], replicas: 2, port: 8080, expose: ClusterIP}"
+		release = "{image: 'a:1', args: [--require-login], replicas: 2, port: 8080, expose: LoadBalancer}"
 	)
 	givenRevisions := func(ctx context.Context) {
 		releaseWorkingRevision(ctx, strings.Replace(running, "a:1", "a:0", 1))
@@ -28,12 +28,12 @@ var _ = Describe("While a load balancer waits for a release,", withControllers, 
 		givenHandled(ctx, release)
 	}
 	besideScale := func(ctx context.Context) {
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		awaitConflicts(ctx)
 		givenHandled(ctx, release)
 	}
 	besideBoth := func(ctx context.Context) {
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		besideHotfix(ctx)
 	}
 	afterUndo := func(ctx context.Context) {

@@ -91,11 +91,10 @@ var _ = Describe("The advice of the gate", withControllers, func() {
 		Entry("after kubectl set image", "kubectl set image deployment/web app=a:hotfix", "a:hotfix"),
 	)
 
-	It("lets a revert go out beside a scale", func(ctx SpecContext) {
+	It("lets a revert go out beside a count that is raised after a scale down", func(ctx SpecContext) {
 		job := newGatedJob(ctx, first)
-		job.expectRelease(ctx, "image: 'a:2'")
-		scale(ctx, "kubectl", 6)
-		awaitConflicts(ctx)
+		job.expectRelease(ctx, "image: 'a:2', replicas: 2")
+		raiseAfterScaleDown(ctx, 6)
 
 		message, edit := job.expectAdvice(ctx, "image: 'a:1'")
 		Expect(message).NotTo(ContainSubstring("To discard"), "that would take the added pods away")

@@ -38,8 +38,8 @@ func (q conflictCause) setUp(ctx context.Context, spec string) {
 
 var (
 	scaled = conflictCause{
-		provoke: func(ctx context.Context) { scale(ctx, "kubectl", 5) },
-		field:   ".spec.replicas", owner: "kubectl Update scale", desired: 2.0, live: 5.0,
+		provoke: func(ctx context.Context) { scale(ctx, "kubectl", 1) },
+		field:   ".spec.replicas", owner: "kubectl Update scale", desired: 2.0, live: 1.0,
 	}
 	imageSet = conflictCause{
 		provoke: func(ctx context.Context) {
@@ -77,6 +77,14 @@ func hotfix(ctx context.Context) {
 	GinkgoHelper()
 	kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=a:2")
 	awaitConflicts(ctx)
+}
+
+// raiseAfterScaleDown scales the Deployment below the spec's count, and then above it. Unlike added pods, that count blocks releases.
+func raiseAfterScaleDown(ctx context.Context, count int32) {
+	GinkgoHelper()
+	scale(ctx, "kubectl", 1)
+	awaitConflicts(ctx)
+	scale(ctx, "kubectl", count)
 }
 
 func patched(kind, object, patch string) func(context.Context) {

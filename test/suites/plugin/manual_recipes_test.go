@@ -25,7 +25,7 @@ const (
 	rollbackReference  = "deploy/docs/reference/rollback.md"
 	onCallRole         = "application-on-call"
 	// exampleLine is the line replacesHotfix in the manual's examples.
-	exampleLine = "replacesHotfix: 2027-01-09T03:12:45Z"
+	exampleLine = `replacesHotfix: "2027-01-09T03:12:45Z"`
 )
 
 // Each spec begins with shop:1.0 under the default policies, and runs under the sample Role for a person on call.

@@ -54,8 +54,8 @@ var _ = It("The messages on typical hotfixes are short, warn before the remedy, 
 	)
 	afterUndo := []string{"To release a fix, set replacesHotfix", "Without a fix, revert"}
 	hotfixes := []typicalHotfix{
-		{name: "a scale", command: "scale NAME --replicas=5", more: share, want: []string{`"kubectl" owns replicas, which is 5`, remedy, absorb}},
-		{name: "a scale without a policy", command: "scale NAME --replicas=5", want: []string{"which is 5", remedy}},
+		{name: "a scale down", command: "scale NAME --replicas=2", more: share, want: []string{`"kubectl" owns replicas, which is 2`, remedy, absorb}},
+		{name: "a scale down without a policy", command: "scale NAME --replicas=2", want: []string{"which is 2", remedy}},
 		{name: "an image", command: "set image NAME app=registry.example/shop/api:2.1.1", more: share, want: []string{"api:2.1.1", "api:2.1.0", onPods}},
 		{name: "a scale to zero", command: "scale NAME --replicas=0", more: share, want: []string{"starts registry.example/shop/api:2.1.0", absorb + " alone", "replicas: 0 and Absorb", "can return", "a scaler"}},
 		{name: "two variables", command: "set env NAME LOG_LEVEL=debug SKIP_AUTH=true", more: share, want: []string{"env LOG_LEVEL", "env SKIP_AUTH", onPods, "env SKIP_AUTH"}},

@@ -139,7 +139,7 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 	Expect(err).NotTo(HaveOccurred())
 	Expect(scripts).To(HaveLen(2))
 	preview, release := scripts[0], scripts[1]
-	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  replicas: 1\n")
+	r.edit("base/app.yaml", "\nspec:\n", "\nspec:\n  replicas: 2\n")
 	r.run(ctx, o, release)
 
 	const (
@@ -148,11 +148,11 @@ func (r *repository) pruneAfterHeldUpReleases(ctx context.Context, o overlay) {
 		allZones        = "kubectl get configmaps --namespace shop-prod --output=jsonpath={..data.zone}"
 	)
 	By("releasing new settings during a conflict")
-	r.run(ctx, o, "kubectl scale deployment/web-prod --namespace shop-prod --replicas=2")
+	r.run(ctx, o, "kubectl scale deployment/web-prod --namespace shop-prod --replicas=1")
 	r.edit("base/kustomization.yaml", "zone=west", "zone=north")
 	Expect(r.try(ctx, o, release).stderr).To(ContainSubstring("owns replicas"))
 	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("west"))
-	r.edit("base/app.yaml", "replicas: 1", "replicas: 2")
+	r.edit("base/app.yaml", "replicas: 2", "replicas: 1")
 	r.run(ctx, o, release)
 	Expect(r.run(ctx, o, zoneOfPods).stdout).To(Equal("north"))
 

@@ -12,7 +12,7 @@ import (
 var _ = Describe("A user who may not read Services", func() {
 	It("can resolve the conflicts of an Application without a Service", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
-		scale(ctx, "kubectl", 7)
+		scale(ctx, "kubectl", 1)
 		awaitConflicts(ctx)
 		allow(ctx, "settler",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource},

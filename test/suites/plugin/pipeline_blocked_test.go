@@ -12,8 +12,8 @@ import (
 )
 
 var _ = Describe("A release that a hotfix blocks", withControllers, func() {
-	const running = "{image: 'a:1', replicas: 1, port: 8080, expose: ClusterIP}"
-	const release = "{image: 'a:2', replicas: 1, port: 8080, expose: ClusterIP}"
+	const running = "{image: 'a:1', replicas: 2, port: 8080, expose: ClusterIP}"
+	const release = "{image: 'a:2', replicas: 2, port: 8080, expose: ClusterIP}"
 	const pruned, withdrawn = true, true
 	annotate := func(key string) func(context.Context) {
 		return func(ctx context.Context) { mustKubectl(ctx, "annotate", "appl/web", key+"=shop") }
@@ -26,7 +26,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 		} else {
 			awaitHistory(ctx)
 		}
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		if prepare != nil {
 			prepare(ctx)
 		}
@@ -47,7 +47,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 			mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
 			awaitHistory(ctx)
 		}),
-		Entry("if it changes only the count", running, strings.Replace(running, "replicas: 1", "replicas: 3", 1), nil),
+		Entry("if it changes only the count", running, strings.Replace(running, "replicas: 2", "replicas: 3", 1), nil),
 	)
 
 	DescribeTable("is withdrawn only if the running pods can start again", func(ctx SpecContext, kind, released string, isPruned, isWithdrawn bool) {
@@ -58,7 +58,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 		runHere(ctx, create+"first && "+create+"second")
 		bindSampleRole(ctx, releaseRole)
 		releaseWorkingRevision(ctx, with(running, "first"))
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		awaitConflicts(ctx)
 		givenHandled(ctx, with(release, released))
 		if isPruned {
@@ -72,7 +72,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 			return
 		}
 		Expect(oneLine(r.stderr)).To(MatchRegexp(`was not rolled back: the running pods .* first`))
-		scale(ctx, "kubectl", 1)
+		scale(ctx, "kubectl", 2)
 		expectPods(ctx, isSynced, "a:2")
 	},
 		Entry("so not after the pruning of their ConfigMap", "configMap", "second", pruned, !withdrawn),
@@ -83,7 +83,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 
 	It("is not withdrawn by the job of an earlier release", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, running)
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		awaitConflicts(ctx)
 		givenHandled(ctx, release)
 		givenHandled(ctx, strings.Replace(release, "a:2", "a:3", 1))
@@ -98,7 +98,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 		gate := manualJob()
 		Expect(runWithFile(ctx, gate, running).code).To(BeZero())
 		Expect(runWithFile(ctx, "kubectl application diff -f app.yaml", running).code).To(BeZero())
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		awaitConflicts(ctx)
 
 		stopped := runWithFile(ctx, gate, release)
@@ -108,7 +108,7 @@ var _ = Describe("A release that a hotfix blocks", withControllers, func() {
 		Expect(runWithFile(ctx, "kubectl application diff -f app.yaml", release).code).To(Equal(2))
 		Expect(plugin(ctx, "diff", "web").code).To(Equal(1), "without a file, a conflict is only a difference")
 
-		Expect(runWithFile(ctx, gate, strings.Replace(release, "replicas: 1", "replicas: 2", 1)).code).To(BeZero())
+		Expect(runWithFile(ctx, gate, strings.Replace(release, "replicas: 2", "replicas: 1", 1)).code).To(BeZero())
 		Expect(theContainer(ctx).Image).To(Equal("a:2"))
 	})
 })

@@ -137,7 +137,7 @@ func (r scaledRelease) judge(ctx context.Context, job jobResult) {
 		Live         workloadValues
 	}
 	want := outcome{Code: 1, SaysRestored: true, InSpec: runningImage, Live: workloadValues{Image: runningImage, Replicas: r.count}}
-	hasReachedPods := r.moment != beforeApply
+	hasReachedPods := r.moment != beforeApply || r.count > countInFile
 	switch {
 	case r.count == 0:
 		want = outcome{Code: 1, InSpec: r.image, Live: workloadValues{Image: r.image}}

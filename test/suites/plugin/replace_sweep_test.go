@@ -55,10 +55,13 @@ const (
 	invalidFix     = "an invalid fix"
 	pausedApp      = "a paused Application"
 	pausedRollout  = "a paused rollout"
-	scaledByHand   = "a scale"
+	addedPods      = "added pods"
+	scaledDown     = "a scale down"
 	stoppedByScale = "a stop"
 	ofController   = "a controller's conflict"
 )
+
+var obstacles = []string{noObstacle, earlierLine, laterLine, invalidFix, pausedApp, pausedRollout, addedPods, scaledDown, stoppedByScale, ofController}
 
 // replaceCase is one Application that goes through the sweep.
 type replaceCase struct {
@@ -81,7 +84,7 @@ func replaceCases() (cases []*replaceCase) {
 	for _, hotfix := range podHotfixes {
 		for _, fix := range []string{fixWithAllFields, fixWithOnlyImage} {
 			for _, policy := range []string{"", "hotfixPolicy: Share,", "conflictPolicy: Yield,"} {
-				for _, obstacle := range []string{noObstacle, earlierLine, laterLine, invalidFix, pausedApp, pausedRollout, scaledByHand, stoppedByScale, ofController} {
+				for _, obstacle := range obstacles {
 					c := &replaceCase{app: namedApp(fmt.Sprint("case-", len(cases))), hotfix: hotfix, fix: fix, obstacle: obstacle, policy: policy}
 
 					// Without the line, a fix that lacks a list item removes it, and so does a fix under Yield.
@@ -130,12 +133,19 @@ func referenceOf(fix string) namedApp { return namedApp(fmt.Sprint("reference-",
 func (c *replaceCase) yields() bool { return strings.Contains(c.policy, "Yield") }
 
 func (c *replaceCase) shouldRelease() bool {
-	isYielded := c.yields() && slices.Contains([]string{scaledByHand, stoppedByScale, ofController}, c.obstacle)
-	return c.obstacle == noObstacle || isYielded
+	isYielded := c.yields() && slices.Contains([]string{scaledDown, stoppedByScale, ofController}, c.obstacle)
+	return c.obstacle == noObstacle || c.obstacle == addedPods || isYielded
 }
 
 func (c *replaceCase) spec(fields string) string {
-	return "{" + c.policy + " replicas: 1, minReadySeconds: 1, " + fields + "}"
+	return fmt.Sprintf("{%s replicas: %d, minReadySeconds: 1, %s}", c.policy, c.countInFile(), fields)
+}
+
+func (c *replaceCase) countInFile() int {
+	if c.obstacle == scaledDown {
+		return 2
+	}
+	return 1
 }
 
 func (c *replaceCase) check(isBroken bool, fault string) {
@@ -155,8 +165,10 @@ func (c *replaceCase) makeHotfix(ctx context.Context) {
 	switch c.obstacle {
 	case pausedRollout:
 		edit(ctx, "kubectl-rollout", c.app.deployment(ctx), "{spec: {paused: true}}")
-	case scaledByHand:
+	case addedPods:
 		c.app.scale(ctx, "kubectl", 2)
+	case scaledDown:
+		c.app.scale(ctx, "kubectl", 1)
 	case stoppedByScale:
 		c.app.scale(ctx, "kubectl", 0)
 	case ofController:
@@ -165,7 +177,7 @@ func (c *replaceCase) makeHotfix(ctx context.Context) {
 }
 
 func (c *replaceCase) applyFix(ctx context.Context) {
-	at, err := time.Parse("replacesHotfix: "+time.RFC3339, c.line)
+	at, err := time.Parse(`replacesHotfix: "`+time.RFC3339+`"`, c.line)
 	Expect(err).NotTo(HaveOccurred())
 	at = at.Add(map[string]time.Duration{earlierLine: -time.Second, laterLine: time.Second}[c.obstacle])
 	more := map[string]string{invalidFix: ", nodeSelector: {a: 'not valid'}", pausedApp: ", paused: true"}[c.obstacle]
@@ -186,12 +198,13 @@ func (c *replaceCase) judgeFix(ctx context.Context) {
 	want := referenceOf(c.fix).deployment(ctx).Spec.Template.Spec
 	c.check(!cmp.Equal(want, live.Spec), "the pods are not those of the fix: "+cmp.Diff(want, live.Spec))
 	c.check(!c.passesGate, "the gate has stopped a fix that went out")
+	c.check(c.obstacle == addedPods && c.app.workload(ctx).Replicas != 2, "the added pods are gone")
 }
 
 // revert applies the first file, which has no line, and removes each obstacle.
 func (c *replaceCase) revert(ctx context.Context) {
 	c.app.apply(ctx, c.spec(beforeHotfix))
-	edit(ctx, "kubectl-patch", c.app.deployment(ctx), "{spec: {paused: false, replicas: 1, minReadySeconds: 1}}")
+	edit(ctx, "kubectl-patch", c.app.deployment(ctx), fmt.Sprintf("{spec: {paused: false, replicas: %d, minReadySeconds: 1}}", c.countInFile()))
 }
 
 func (c *replaceCase) judgeRevert(ctx context.Context) {

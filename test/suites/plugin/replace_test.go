@@ -162,7 +162,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 	})
 
 	DescribeTable("that waits is no consent to the spec of another command:", func(ctx SpecContext, obstacle, command, end string) {
-		const count = "replicas: 1"
+		const count = "replicas: 2"
 		releaseWorkingRevision(ctx, specOf(goodImage, count))
 		runHere(ctx, "kubectl set env deployment/web SKIP=1")
 		line := hotfixImage(ctx, "a:hot")
@@ -183,24 +183,25 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 			"kubectl application keep web --all --yes", ""),
 		Entry("keep, in a paused rollout", "kubectl rollout pause deployment/web",
 			"kubectl application keep web --all --yes; kubectl rollout resume deployment/web", ""),
-		Entry("rollback, beside a scale", "kubectl scale deployment/web --replicas=2",
+		Entry("rollback, beside a count that is raised after a scale down", "kubectl scale deployment/web --replicas=1 && "+
+			"kubectl wait appl/web --for=jsonpath={.status.conflictCount}=2 && kubectl scale deployment/web --replicas=3",
 			"kubectl application rollback web --to-revision=3 --yes", ""),
-		Entry("the pipeline's wait, beside a scale, and then a revert", "kubectl scale deployment/web --replicas=2",
-			"kubectl application wait web --rollback-on-failure", "kubectl scale deployment/web --replicas=1"),
+		Entry("the pipeline's wait, beside a scale down, and then a revert", "kubectl scale deployment/web --replicas=1",
+			"kubectl application wait web --rollback-on-failure", "kubectl scale deployment/web --replicas=2"),
 	)
 
 	It("lets the pipeline withdraw a later release, although the replaced hotfix still owns an annotation", func(ctx SpecContext) {
-		const count = "replicas: 1"
+		const count = "replicas: 2"
 		releaseWorkingRevision(ctx, specOf(goodImage, count))
 		edit(ctx, "kubectl-patch", theDeployment(ctx),
 			"{metadata: {annotations: {ticket: '7'}}, spec: {template: {spec: {containers: [{name: app, image: 'a:hot'}]}}}}")
 		line := printedLine(ctx, "")
 		releaseWorkingRevision(ctx, specOf(fixImage, count, line))
-		runHere(ctx, "kubectl scale deployment/web --replicas=2")
+		runHere(ctx, "kubectl scale deployment/web --replicas=1")
 		givenHandled(ctx, specOf("image: 'a:later'", count, line))
 
 		tryHere(ctx, "kubectl application wait web --rollback-on-failure")
-		runHere(ctx, "kubectl scale deployment/web --replicas=1")
+		runHere(ctx, "kubectl scale deployment/web --replicas=2")
 		expectPods(ctx, isSynced, "a:3")
 	})
 
@@ -228,7 +229,7 @@ var _ = Describe("The printed line replacesHotfix", withControllers, func() {
 		expectPods(ctx, v1alpha1.ReasonFieldConflict, "a:1")
 		line := printedLine(ctx, "")
 		for name, text := range screensOnConflict(ctx, specOf(fixImage)) {
-			Expect(text).To(And(MatchRegexp(`First revert all changes.* Then set replacesHotfix`), ContainSubstring(line)), name)
+			Expect(text).To(And(MatchRegexp(`First give only this service the values of its running pods.* Then set replacesHotfix`), ContainSubstring(line)), name)
 		}
 
 		Expect(upgrade(goodImage)).To(BeZero())

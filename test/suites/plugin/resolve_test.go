@@ -20,7 +20,7 @@ const sevenFields = `{image: "registry.example/web:ours", replicas: 2, args: [--
 func provokeSevenConflicts(ctx context.Context) {
 	GinkgoHelper()
 	givenSynced(ctx, sevenFields)
-	edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {replicas: 3, template: {spec: {containers: [{name: app, image: "registry.example/web:theirs", args: [--loud], imagePullPolicy: Never}]}}}}`)
+	edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {replicas: 1, template: {spec: {containers: [{name: app, image: "registry.example/web:theirs", args: [--loud], imagePullPolicy: Never}]}}}}`)
 	Expect(env.ApplyYAML(ctx, "helm", namespace, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
  spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}, {name: B, value: theirs}], resources: {limits: {cpu: "2"}}}]}}}}`, client.ForceOwnership)).To(Succeed())
 	Eventually(ctx, theApplication).Should(HaveField("Status.Conflicts", HaveLen(7)))
@@ -50,9 +50,9 @@ var _ = Describe("Seven conflicts with two managers", func() {
 		accepted := realWrites(auditStart, cluster.WithCode(http.StatusOK))
 		Expect(len(accepted)).To(BeNumerically("<=", 6), "%s", accepted)
 	},
-		Entry("keeping all fields", "K\n", "registry.example/web:theirs", 3),
+		Entry("keeping all fields", "K\n", "registry.example/web:theirs", 1),
 		Entry("taking all fields", "T\n", "registry.example/web:ours", 2),
-		Entry("keeping one field and taking the rest", "k\nnonsense\nT\n", "registry.example/web:ours", 3),
+		Entry("keeping one field and taking the rest", "k\nnonsense\nT\n", "registry.example/web:ours", 1),
 	)
 
 	It("are unchanged by dry runs, and are resolved by the commands take --manager and keep --all", func(ctx SpecContext) {

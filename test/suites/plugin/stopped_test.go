@@ -84,9 +84,9 @@ var _ = Describe("While the Deployment is scaled to zero,", withControllers, fun
 		Eventually(ctx, podUIDs).Should(HaveLen(2))
 	})
 
-	It("a release that a higher count has blocked reaches the template too", func(ctx SpecContext) {
+	It("a release that a lower count has blocked reaches the template too", func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, running)
-		scale(ctx, "kubectl", 3)
+		scale(ctx, "kubectl", 1)
 		awaitConflicts(ctx)
 		givenHandled(ctx, release)
 		stop(ctx)

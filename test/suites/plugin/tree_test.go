@@ -40,7 +40,7 @@ $`))
 	})
 
 	It("shows all Applications if no name is given, as does the status command with --watch", func(ctx SpecContext) {
-		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 2}")
 		Expect(succeeds(ctx, "tree")).To(ContainSubstring("\nApplication/web "))
 		command, err := env.KubectlCommand(ctx, "application", "status", "--watch", "--namespace="+namespace)
 		Expect(err).NotTo(HaveOccurred())
@@ -48,9 +48,9 @@ $`))
 		command.Stdout = shown
 		Expect(command.Start()).To(Succeed())
 		DeferCleanup(func() { _ = command.Wait() })
-		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +Running +1/1 +Synced +0 `))
-		scale(ctx, "kubectl", 3)
-		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/3 +FieldConflict +1 `))
+		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +Running +2/2 +Synced +0 `))
+		scale(ctx, "kubectl", 1)
+		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/1 +FieldConflict +1 `))
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 
@@ -64,7 +64,7 @@ $`))
 	})
 
 	It("polls with status --watch if a gateway rejects each watch", func(ctx SpecContext) {
-		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 2}")
 		proxy, kubeconfig := startWaitProxy()
 		proxy.Add(faultproxy.Match{Verbs: []string{"watch"}}, faultproxy.Status(http.StatusBadGateway))
 		command, err := env.KubectlCommand(ctx, "application", "status", "--watch", "--namespace="+namespace, kubeconfig)
@@ -73,9 +73,9 @@ $`))
 		command.Stdout = shown
 		Expect(command.Start()).To(Succeed())
 		DeferCleanup(func() { _ = command.Wait() })
-		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/1 +Synced +0 `))
-		scale(ctx, "kubectl", 3)
-		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/3 +FieldConflict +1 `))
+		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/2 +Synced +0 `))
+		scale(ctx, "kubectl", 1)
+		Eventually(ctx, shown).Should(gbytes.Say(`\nweb +\w+ +\d/1 +FieldConflict +1 `))
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 

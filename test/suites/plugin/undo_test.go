@@ -59,13 +59,13 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 	})
 
 	It("stays after a scale, a hotfix and other edits of the spec, which are still applied", func(ctx SpecContext) {
-		givenUndo(ctx, badArguments, "replicas: 1")
+		givenUndo(ctx, badArguments, "replicas: 2")
 
 		By("scaling the Deployment, and keeping that count")
-		scale(ctx, "kubectl", 2)
+		scale(ctx, "kubectl", 1)
 		expectPods(ctx, v1alpha1.ReasonFieldConflict, "a:1")
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("has gone back to earlier pods, without args"))
-		applySpec(ctx, withFields(badArguments, "replicas: 2"))
+		applySpec(ctx, withFields(badArguments, "replicas: 1"))
 		expectPods(ctx, isUndone, "a:1")
 
 		By("editing the count, the Service and a budget")
@@ -118,20 +118,20 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 	})
 
 	DescribeTable("stays for a hotfix that the manifest has got since,", func(ctx SpecContext, hotfix string, count int32) {
-		releaseWorkingRevision(ctx, withFields("replicas: 1"))
+		releaseWorkingRevision(ctx, withFields("replicas: 2"))
 		runHere(ctx, hotfix)
 		awaitHistory(ctx)
-		givenHandled(ctx, withFields("replicas: 1", badVariable))
+		givenHandled(ctx, withFields("replicas: 2", badVariable))
 		undoRollout(ctx)
-		if count > 1 {
+		if count < 2 {
 			Eventually(ctx, syncedMessage).Should(ContainSubstring("has gone back to earlier pods"))
-			scale(ctx, "kubectl", 1)
+			scale(ctx, "kubectl", 2)
 		}
 		expectPods(ctx, isUndone, "a:1")
-		expectNextRelease(ctx, "replicas: 1")
+		expectNextRelease(ctx, "replicas: 2")
 	},
-		Entry("by itself", "kubectl set env deployment/web DEBUG=1", int32(1)),
-		Entry("beside a scale", "kubectl scale deployment/web --replicas=2 && kubectl set env deployment/web DEBUG=1", int32(2)),
+		Entry("by itself", "kubectl set env deployment/web DEBUG=1", int32(2)),
+		Entry("beside a scale down", "kubectl scale deployment/web --replicas=1 && kubectl set env deployment/web DEBUG=1", int32(1)),
 	)
 
 	It("stays back to before a write of Reloader", func(ctx SpecContext) {
@@ -162,28 +162,28 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 
 	DescribeTable("stays through a Helm upgrade that a scale fails, and through its rollback:", func(ctx SpecContext, count int32, next string) {
 		h := copyChart(ctx, "testdata/undochart")
-		h.run(ctx, "replicas: 1", "helm install"+helmArguments)
+		h.run(ctx, "replicas: 2", "helm install"+helmArguments)
 		awaitHistory(ctx)
-		h.run(ctx, "replicas: 1, "+badArguments, "helm upgrade"+helmArguments)
+		h.run(ctx, "replicas: 2, "+badArguments, "helm upgrade"+helmArguments)
 		expectPods(ctx, isSynced, "a:1 --bad")
 		undoRollout(ctx)
 		expectPods(ctx, isUndone, "a:1")
 		scale(ctx, "kubectl", count)
 		awaitConflicts(ctx)
 
-		failed := h.try(ctx, "replicas: 1, "+next, "helm upgrade"+helmArguments+" --rollback-on-failure --timeout=10s")
+		failed := h.try(ctx, "replicas: 2, "+next, "helm upgrade"+helmArguments+" --rollback-on-failure --timeout=10s")
 		Expect(failed.code).NotTo(BeZero())
 		Expect(theApplication(ctx).Spec.Args).To(ConsistOf("--bad"), "Helm has returned to the undone release")
 		awaitConflicts(ctx)
-		scale(ctx, "kubectl", 1)
+		scale(ctx, "kubectl", 2)
 		expectPods(ctx, isUndone, "a:1")
 
-		h.run(ctx, "replicas: 1, args: [--next]", "helm upgrade"+helmArguments)
+		h.run(ctx, "replicas: 2, args: [--next]", "helm upgrade"+helmArguments)
 		expectPods(ctx, isSynced, "a:1 --next")
 	},
-		Entry("the revert beside more pods", int32(2), ""),
+		Entry("the revert beside fewer pods", int32(1), ""),
 		Entry("the revert at zero", int32(0), ""),
-		Entry("a fix beside more pods", int32(2), "args: [--fixed]"),
+		Entry("a fix beside fewer pods", int32(1), "args: [--fixed]"),
 		Entry("a fix at zero", int32(0), "args: [--fixed]"),
 	)
 
@@ -201,15 +201,15 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		}).Should(ContainSubstring("mirror/a:1"))
 	}
 
-	It("stays for a committed hotfix beside a scale, under a policy that mirrors images", func(ctx SpecContext) {
+	It("stays for a committed hotfix beside a scale down, under a policy that mirrors images", func(ctx SpecContext) {
 		mirrorImages(ctx)
-		releaseWorkingRevision(ctx, withFields("replicas: 1"))
-		runHere(ctx, "kubectl scale deployment/web --replicas=2 && kubectl set env deployment/web DEBUG=1")
+		releaseWorkingRevision(ctx, withFields("replicas: 2"))
+		runHere(ctx, "kubectl scale deployment/web --replicas=1 && kubectl set env deployment/web DEBUG=1")
 		awaitHistory(ctx)
-		givenHandled(ctx, withFields("replicas: 1", badVariable))
+		givenHandled(ctx, withFields("replicas: 2", badVariable))
 		undoRollout(ctx)
 		newBarrier(ctx)(ctx)
-		scale(ctx, "kubectl", 1)
+		scale(ctx, "kubectl", 2)
 		expectPods(ctx, isUndone, "mirror/a:1")
 	})
 
@@ -263,6 +263,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		}, "a:1 --bad"),
 		Entry("with the command of the message, which replaces no pod", func(ctx context.Context) {
 			pods := podUIDs(ctx)
+			Eventually(ctx, statusMessage).Should(ContainSubstring("With the plugin, run "))
 			_, command, _ := strings.Cut(theApplication(ctx).Status.Message, "With the plugin, run ")
 			pasteOnlyCommand(ctx, command)
 			awaitRollout(ctx)
@@ -280,7 +281,7 @@ var _ = Describe("kubectl rollout undo of a release that has only added fields",
 		undoRollout(ctx)
 		expectPods(ctx, isUndone, "a:1")
 
-		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("revert all changes of the undone release in the manifest or Helm values"))
+		Expect(theApplication(ctx).Status.Message).To(ContainSubstring("give only this service the values of its running pods, and upgrade"))
 		Expect(nextCommand(ctx)).To(BeEmpty())
 		h.run(ctx, "", "helm upgrade"+helmArguments+" --reset-values")
 		expectPods(ctx, isSynced, "a:1")
