@@ -37,8 +37,8 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 		pods := podUIDs(ctx)
 		const variable = "env: [{name: UNTRIED, value: x}]"
 		message, keptValues := job.expectAdvice(ctx, fixImage+", "+variable)
-		if !strings.Contains(message, "leave your other changes for a second release") {
-			keptValues += ", " + variable
+		if strings.Contains(message, "leave your other changes for a second release") {
+			keptValues += ", env: null"
 		}
 		job.expectRelease(ctx, keptValues)
 		expectPods(ctx, isSynced, "a:hot")
@@ -50,11 +50,11 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 		const exposed = "port: 8080, expose: ClusterIP"
 		job := newGatedJob(ctx, goodImage+", "+exposed+", additionalPorts: [{name: debug, port: 9000}]")
 		edit(ctx, "kubectl-edit", theService(ctx), "{spec: {ports: [{name: debug, port: 9000, targetPort: debug}]}}")
-		message, _ := job.expectAdvice(ctx, fixImage+", "+exposed)
+		message, _ := job.expectAdvice(ctx, fixImage+", additionalPorts: null")
 		Expect(message).To(MatchRegexp(`would not reach deployment/web: .*port 9000 of Service web.*remove the port`))
 
 		mustKubectl(ctx, "patch", "service/web", "--patch=spec: {ports: [{port: 9000, $patch: delete}]}")
-		expectTwoReleases(ctx, "", func(image string) { job.expectRelease(ctx, image+", "+exposed) })
+		expectTwoReleases(ctx, "", func(image string) { job.expectRelease(ctx, image) })
 	})
 
 	It("says that an added variable outlasts each release of a user who keeps the hotfix's image", func(ctx SpecContext) {
@@ -75,6 +75,7 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 			kubectlInNamespace(ctx, manifest(spec), "replace", "--filename=-")
 		}
 		kubectlInNamespace(ctx, manifest(specOf(goodImage)), "create", "--filename=-")
+		Eventually(ctx, syncedReason).Should(Equal(isSynced))
 		expectPods(ctx, isSynced, "a:1")
 		replace("image: 'a:2'")
 		expectPods(ctx, isSynced, "a:2")
@@ -113,7 +114,7 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 			const memory = "resources: {limits: {memory: 1Gi}}"
 			releaseWorkingRevision(ctx, specOf(yield, goodImage, "resources: {limits: {memory: 256Mi}}"))
 			edit(ctx, "kubectl-edit", theDeployment(ctx), containerPatch(memory))
-			printedLine(ctx, "")
+			awaitConflicts(ctx)
 			line := hotfixImage(ctx, "a:hot")
 			for name, text := range screensOnConflict(ctx, specOf(yield, fixImage, "resources: {limits: {memory: 256Mi}}")) {
 				if strings.Contains(text, line) {
