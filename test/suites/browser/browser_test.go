@@ -85,6 +85,7 @@ func TestPages(t *testing.T) {
 	t.Run("undos", func(t *testing.T) { undos(t, w, browser) })
 	t.Run("fixes", func(t *testing.T) { fixes(t, w, browser) })
 	t.Run("pairs", func(t *testing.T) { pairs(t, w, browser, live) })
+	t.Run("added pods", func(t *testing.T) { addedPods(t, w, browser, live) })
 	t.Run("outages", func(t *testing.T) { outages(t, w, browser) })
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-var lineOfFix = regexp.MustCompile(`replacesHotfix: "?[0-9T:-]+Z"?`)
+var lineOfFix = regexp.MustCompile(`replacesHotfix: "[0-9T:-]+Z"`)
 
 // fixes follows the page's advice on replacesHotfix to the released fix, after an undo, a hotfix, and a scale beside a hotfix.
 func fixes(t *testing.T, w *world, browser context.Context) {
@@ -46,23 +46,23 @@ func fixes(t *testing.T, w *world, browser context.Context) {
 		},
 		{
 			name: "a hotfix", commands: []string{"set image deployment/fixed app=a:hot1"},
-			advice: []string{"To discard the hotfix", withoutFix},
+			advice: []string{"To replace the hotfix", withoutFix},
 			fix:    "image: 'a:3', replicas: 2", want: "a:3 2",
 		},
 		{
 			name: "a hotfix and a lower count", commands: []string{"set image deployment/fixed app=a:hot2", "scale deployment/fixed --replicas=1"},
-			advice: []string{"To discard the hotfix", otherConflicts, withoutFix},
+			advice: []string{"To replace the hotfix", otherConflicts, withoutFix},
 			fix:    "image: 'a:4', replicas: 1", want: "a:4 1",
 		},
 		{
 			name: "a hotfix and a stop", commands: []string{"set image deployment/fixed app=a:hot3", "scale deployment/fixed --replicas=0"},
-			advice: []string{"To discard the hotfix", withoutFix},
+			advice: []string{"To replace the hotfix", withoutFix},
 			fix:    "image: 'a:5'", want: "a:5 0",
 		},
 		{
 			name: "a hotfix and a stop under Yield", earlier: "{image: 'a:5', replicas: 2, conflictPolicy: Yield}",
 			commands: []string{"set image deployment/fixed app=a:hot4", "scale deployment/fixed --replicas=0"},
-			advice:   []string{"To discard the hotfix", withoutFix},
+			advice:   []string{"To replace the hotfix", withoutFix},
 			fix:      "image: 'a:6', conflictPolicy: Yield", want: "a:6 0",
 		},
 	} {

@@ -22,7 +22,7 @@ func undos(t *testing.T, w *world, browser context.Context) {
 	awaitReason := func(reason string) string {
 		return "wait " + application + ` --timeout=3m --for=jsonpath={.status.conditions[?(@.type=="Synced")].reason}=` + reason
 	}
-	for i, spec := range []string{"{image: 'a:0', replicas: 1}", "{image: 'a:1', replicas: 1}", "{image: 'a:1', replicas: 1, args: [--bad]}"} {
+	for i, spec := range []string{"{image: 'a:0', replicas: 2}", "{image: 'a:1', replicas: 2}", "{image: 'a:1', replicas: 2, args: [--bad]}"} {
 		w.apply(t, "undone", spec)
 		number := strconv.Itoa(i + 1)
 		run(t, "wait "+application+" --timeout=3m --for=jsonpath={.status.history[?(@.number=="+number+")].number}="+number)
@@ -60,12 +60,12 @@ func undos(t *testing.T, w *world, browser context.Context) {
 		expect(t, tab, `document.getElementById("search").value`, "undone a:1")
 		expect(t, tab, shownRows, "undone")
 	})
-	t.Run("a later scale gets no time of the undo, and the list names both", func(t *testing.T) {
-		run(t, "scale deployment/undone --replicas=2", awaitReason("FieldConflict"))
+	t.Run("a later scale down gets no time of the undo, and the list names both", func(t *testing.T) {
+		run(t, "scale deployment/undone --replicas=1", awaitReason("FieldConflict"))
 		tab := visit(t, "shop/undone", `//header//li[.="FieldConflict"]`)
 		expect(t, tab, `String(/\d/.test(document.querySelector(".card tbody td:last-child").innerText))`, "false")
 		expectInFilter(t, "blocked by 1 conflict, with its release undone")
-		run(t, "scale deployment/undone --replicas=1", awaitReason("ReleaseUndone"))
+		run(t, "scale deployment/undone --replicas=2", awaitReason("ReleaseUndone"))
 	})
 	t.Run("a pause does not hide the undo", func(t *testing.T) {
 		run(t, "patch "+application+` --type=merge --patch={"spec":{"paused":true}}`, awaitReason("Paused"))

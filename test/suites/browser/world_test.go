@@ -19,8 +19,8 @@ const (
 	hotfixImage  = registryPath + "payments-api:hotfix-4e1243bd22c66e76c2ba9eddc1f91394e57f9f83"
 )
 
-// world is a cluster in which the Application "web" has the conflict of the README's tour, "payments" has long images and a hotfix, and
-// "invoices" has an invalid spec.
+// world is a cluster in which the Application "web" has the added pods and the hotfix of the README's tour, "payments" has long images
+// and a hotfix, and "invoices" has an invalid spec.
 type world struct {
 	*harness.Environment
 
@@ -58,6 +58,7 @@ func newWorld(t *testing.T) *world {
 		"wait --for=jsonpath={.status.history[0].number}=1 application.application.mycompany.io/payments --timeout=3m",
 		"set image deployment/payments app=" + hotfixImage,
 		"scale deployment/web --replicas=5",
+		"set image deployment/web app=nginxinc/nginx-unprivileged:1.30.1",
 		"wait --for=condition=Ready=false application.application.mycompany.io/web --timeout=3m",
 		"rollout status deployment/web --timeout=3m",
 		"rollout status deployment/payments --timeout=3m",
