@@ -100,8 +100,11 @@ var _ = Describe("In a terminal of 80 columns, the screens equal their golden fi
 		Eventually(ctx, status).Should(ContainSubstring("2/2 endpoints"))
 		expectScreen(ctx, "status-recovered", "status "+name)
 
-		By("keeping a hotfix")
+		By("adding a pod, and keeping it")
 		changeAndAwaitConflicts(ctx, name, 1, "scale", "--replicas=3")
+		Eventually(ctx, status).Should(ContainSubstring("3/3 endpoints"))
+		succeeds(ctx, "wait", name)
+		expectScreen(ctx, "status-added-pods", "status "+name)
 		succeeds(ctx, "keep", name, "--all", "--yes")
 		succeeds(ctx, "wait", name)
 		succeeds(ctx, "take", name, "--shared", "--yes")
