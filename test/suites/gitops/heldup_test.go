@@ -93,7 +93,7 @@ func rollBackAddedAutoscaler(j *journey) {
 	m.refuses("kubectl application wait web --namespace shop", ".spec.replicas")
 	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:bad"}, 3)))
 
-	take := m.block(dailyHelmPage, "### After a release that added an autoscaler", "application take")
+	take := m.block(helmReference, "### After a release that added an autoscaler", "application take")
 	m.run(strings.ReplaceAll(take, " web", " web --namespace shop"))
 	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:1"}, 2)))
 }

@@ -16,6 +16,7 @@ import (
 
 const (
 	dailyHelmPage = "deploy/docs/helm.md"
+	helmReference = "deploy/docs/reference/helm.md"
 	// exampleTime is the time of the hotfix in the manual's examples.
 	exampleTime = "2027-01-09T03:12:45Z"
 )
@@ -111,7 +112,7 @@ func newMovedChart(j *journey) *movedChart {
 	m.write(m.values, "replicaCount: 1\n")
 	m.run("helm install shop chart --namespace shop")
 	m.move()
-	m.withLine = m.block(dailyHelmPage, "## Upgrade with the line", "helm upgrade") + " --namespace shop"
+	m.withLine = m.block(dailyHelmPage, "## Upgrade with replacesHotfix", "helm upgrade") + " --namespace shop"
 	m.withoutLine = strings.Replace(m.withLine, " --set replacesHotfix.web="+exampleTime, "", 1)
 	return m
 }
@@ -141,7 +142,7 @@ func (m *movedChart) undoAndRevert() string {
 	refusal := m.refuses(m.withoutLine, "kubectl application adopt web")
 	m.run(regexp.MustCompile(`(?m)^kubectl .*`).FindString(refusal))
 	m.expectRelease("1", m.withoutLine)
-	m.expectMessageAsShown(dailyHelmPage, "## Upgrade with the line", printed)
+	m.expectMessageAsShown(dailyHelmPage, "## Upgrade with replacesHotfix", printed)
 	return printed
 }
 
@@ -182,7 +183,7 @@ func upgradeWithOlderTemplate(j *journey) {
 	m.refuses(m.upgradeWithTime(printed)+" --rollback-on-failure", "take web --shared")
 	m.expectSynced(v1alpha1.ReasonSynced, "shop:1")
 
-	m.run(m.block(dailyHelmPage, "## Upgrade without the line", "application take") + " --namespace shop")
+	m.run(m.block(dailyHelmPage, "## Upgrade without replacesHotfix", "application take") + " --namespace shop")
 	m.expectRelease("2", m.withoutLine)
 }
 

@@ -17,11 +17,11 @@ func manualUpgrade() string {
 	return strings.TrimSpace(blocksOf(helmPage, "## Release")[0].Commands[0].Script) + " -n shop"
 }
 
-// sharedLine follows the first step of "Upgrade with the line", and returns the printed line. The suite gitops runs the second step
+// sharedLine follows the first step of "Upgrade with replacesHotfix", and returns the printed line. The suite gitops runs the second step
 // on a moved chart.
 func sharedLine(ctx context.Context) string {
 	GinkgoHelper()
-	expectShownOutput(ctx, ".", withPrintedLine(ctx, blocksOf(helmPage, "## Upgrade with the line"))[0].Commands[0])
+	expectShownOutput(ctx, ".", withPrintedLine(ctx, blocksOf(helmPage, "## Upgrade with replacesHotfix"))[0].Commands[0])
 	return printedLine(ctx, "")
 }
 
@@ -207,7 +207,7 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 		Eventually(ctx, podImages).Should(ConsistOf("shop:1.1"))
 	},
 		Entry("with the plugin", func(ctx context.Context) {
-			expectShownOutput(ctx, ".", blocksOf(helmPage, "## Upgrade without the line")[0].Commands[0])
+			expectShownOutput(ctx, ".", blocksOf(helmPage, "## Upgrade without replacesHotfix")[0].Commands[0])
 		}),
 		Entry("with kubectl alone", func(ctx context.Context) {
 			index := slices.IndexFunc(theDeployment(ctx).ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "kubectl-set" })
