@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/manual"
 )
 
-// These journeys release a fix with the line replacesHotfix that the Application's message prints.
+// These journeys release a fix with the time for replacesHotfix that the Application's message prints.
 
 const (
 	dailyHelmPage = "deploy/docs/helm.md"
@@ -21,7 +21,14 @@ const (
 	exampleTime = "2027-01-09T03:12:45Z"
 )
 
-var printedTime = regexp.MustCompile(`set replacesHotfix: "(\S+Z)" `)
+var printedTime = regexp.MustCompile(`set replacesHotfix(?:: "|\.web=)([-\dT:]+Z)`)
+
+// printedField returns the field replacesHotfix with the time from the Application's message.
+func (j *journey) printedField() string {
+	j.t.Helper()
+	j.Eventually(j.web).Should(HaveField("Status.Message", MatchRegexp(printedTime.String())))
+	return fmt.Sprintf("replacesHotfix: %q", printedTime.FindStringSubmatch(j.web().Status.Message)[1])
+}
 
 // changePods runs a command of kubectl on the Deployment, in a later second than each earlier write. It returns the time that the
 // message then prints.
@@ -174,14 +181,16 @@ func upgradeWithTheLine(j *journey) {
 	m.expectRelease("4", m.withoutLine)
 }
 
-// upgradeWithOlderTemplate follows the page's route for a copy of the template that ignores the value replacesHotfix.
+// upgradeWithOlderTemplate follows the reference for a copy of the template that ignores the value replacesHotfix.
 func upgradeWithOlderTemplate(j *journey) {
 	m := newMovedChart(j)
 	m.replace("chart/templates/applications.yaml", ".Values.replacesHotfix | default dict", "dict")
 	printed := m.undoAndRevert()
 	m.setTag("2")
-	m.refuses(m.upgradeWithTime(printed)+" --rollback-on-failure", "take web --shared")
+	m.refuses(m.upgradeWithTime(printed)+" --rollback-on-failure", "Releases are blocked")
 	m.expectSynced(v1alpha1.ReasonSynced, "shop:1")
+	rendered := m.run("helm template shop chart --values values.yaml --values policy.yaml --set replacesHotfix.web=" + printed)
+	m.Expect(rendered).NotTo(ContainSubstring("replacesHotfix"))
 
 	m.run(m.block(dailyHelmPage, "## Upgrade without replacesHotfix", "application take") + " --namespace shop")
 	m.expectRelease("2", m.withoutLine)
