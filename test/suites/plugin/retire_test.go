@@ -2,15 +2,16 @@ package plugin
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
 	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 const retirePage = "deploy/docs/retire.md"
@@ -46,7 +47,8 @@ func (a jobAccount) awaitPermission(ctx context.Context, permission string) {
 }
 
 // expectExactRole checks the account's requests against the Role that is bound to the account itself, and not to its group.
-func (a jobAccount) expectExactRole(ctx context.Context) {
+// The Role may also have the given permissions.
+func (a jobAccount) expectExactRole(ctx context.Context, unused ...string) {
 	GinkgoHelper()
 	denied, err := env.Denied(a.user, a.start)
 	Expect(err).NotTo(HaveOccurred())
@@ -58,7 +60,10 @@ func (a jobAccount) expectExactRole(ctx context.Context) {
 		}
 	}
 	Expect(requests).To(BeEmpty(), "the Role should allow each request")
-	Expect(env.UnusedPermissions(ctx, a.user, a.start)).To(BeEmpty(), "the Role should have no other permission")
+	others, err := env.UnusedPermissions(ctx, a.user, a.start)
+	Expect(err).NotTo(HaveOccurred())
+	others = slices.DeleteFunc(others, func(p harness.Permission) bool { return slices.Contains(unused, p.String()) })
+	Expect(others).To(BeEmpty(), "the Role should have no other permission")
 }
 
 // expectRetired runs the page's check, and expects no object of a service to remain.
@@ -72,65 +77,57 @@ func expectRetired(ctx context.Context) {
 	Expect(checked.code).To(BeZero(), checked.stderr)
 }
 
-// otherObjects are the objects that a chart has beside the Application web.
-// The Job needs no completion, because a pod on a simulated node never ends.
-const otherObjects = `{{- range $name := .Values.workers }}
----
-{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: {{ $name }}}, spec: {image: shop, deletionPolicy: Orphan}}
-{{- end }}
----
-{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {release: {{ quote .Release.Revision }}}}
----
-{apiVersion: v1, kind: Service, metadata: {name: front}, spec: {selector: {app: web}, ports: [{port: 80}]}}
----
-apiVersion: batch/v1
-kind: Job
-metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade}}
-spec: {completions: 0, template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: shop}]}}}
-`
+// withAllChildren is an Application whose gate reads each kind of child that the cluster has.
+const withAllChildren = `{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: search},
+ spec: {image: shop, port: 8080, expose: ClusterIP, autoscaling: {minReplicas: 1, maxReplicas: 1}, disruptionBudget: {maxUnavailable: 1}}}`
 
 var _ = Describe("The manual's pipeline", withControllers, func() {
 	It("for Helm releases, rolls back and retires under the Role application-helm, and needs all of that Role", func(ctx SpecContext) {
-		steps := scriptsOf(helmPage, "## In a CI pipeline")
-		bind := strings.NewReplacer("deploy/", "../../../deploy/", "=shop", "="+namespace).Replace(steps[0])
-		Expect(paste(ctx, bind).code).To(BeZero())
-		ci := newJobAccount(ctx)
-		ci.awaitPermission(ctx, "list secrets")
-		job := ci.as(steps[1])
-		h := copyChart(ctx, sampleChart)
-		Expect(os.WriteFile(filepath.Join(h.folder, "chart", "templates", "others.yaml"), []byte(otherObjects), 0o600)).To(Succeed())
-		values := func(workers, fields string) string {
-			return fmt.Sprintf("workers: [%s], applicationName: web, application: {deletionPolicy: Orphan, %s}", workers, fields)
-		}
+		t := newHelmTeam(ctx, movedChart)
+		t.allowOverrides()
+		t.replace("chart/values.yaml", "applicationPolicy: Delete", "applicationPolicy: Orphan")
+		withoutPlugin := scriptsOf(helmPage, "### Without the plugin")[0]
 
-		By("releasing two good images, and a bad one")
-		h.run(ctx, values("worker, mailer", "image: 'shop:1'"), job)
+		By("releasing three good tags, and a bad one")
+		t.release(ctx, "tag: '1'")
 		// Without streaming lists, Helm's wait lists each kind before it watches.
-		h.run(ctx, values("worker, mailer", "image: 'shop:2'"), "export KUBE_FEATURE_WatchListClient=false && "+job)
-		Expect(h.try(ctx, values("worker, mailer", "image: does-not-exist, progressDeadlineSeconds: 1"), job).stderr).To(ContainSubstring("UPGRADE FAILED"))
-		Eventually(ctx, theContainer).Should(HaveField("Image", "shop:2"))
-		awaitRollout(ctx)
+		t.runAsCI(ctx, "tag: '2', token: token-of-the-second-release", "export KUBE_FEATURE_WatchListClient=false && "+t.job())
+		t.runAsCI(ctx, "tag: '3'", withoutPlugin+" --wait=legacy")
+		Expect(t.tryAsCI(ctx, "tag: '3', deadline: 1, overrides: {web: {tag: does-not-exist}}", t.job()).stderr).To(ContainSubstring("UPGRADE FAILED"))
+		t.expectWeb(ctx, 2, "3")
 
 		By("rolling back by hand")
 		for _, command := range blocksOf(helmPage, "## Roll back")[0].Commands {
-			h.run(ctx, "", ci.as(strings.ReplaceAll(command.Script, "4", "1")))
+			t.runAsCI(ctx, "", strings.ReplaceAll(command.Script, "4", "1"))
 		}
-		Expect(theContainer(ctx).Image).To(Equal("shop:1"))
+		t.expectWeb(ctx, 2, "1")
 
 		By("retiring one service of the chart")
+		const twoServices = "services: [web, worker]"
 		retire := scriptsOf(retirePage, "## With Helm")[0]
 		patch, _, _ := strings.Cut(retire, " &&")
-		h.run(ctx, "", ci.as(strings.Replace(patch, "appl/web appl/worker", "appl/mailer", 1)))
-		h.run(ctx, values("worker", "image: 'shop:1'"), job)
-		Eventually(ctx, func() string { return kubectl(ctx, "", "get", "deployment/mailer", "--namespace="+namespace).stderr }).Should(ContainSubstring("NotFound"))
+		t.runAsCI(ctx, "", strings.Replace(patch, "appl/web appl/worker", "appl/mailer", 1))
+		t.release(ctx, twoServices)
+		kubectlSucceedsHere(ctx, "wait", "deployment/mailer", "--for=delete")
 
-		By("releasing beside a hotfix, and retiring the release")
+		By("releasing beside a hotfix without the plugin, and retiring the release")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=shop:hot")
 		awaitConflicts(ctx)
-		Expect(h.try(ctx, values("worker", "image: 'shop:3'"), job).stderr).To(ContainSubstring("Releases are blocked"))
-		h.run(ctx, "", ci.as(retire))
+		Expect(t.tryAsCI(ctx, twoServices+", tag: '4'", withoutPlugin+" --timeout=5s").stderr).To(ContainSubstring("Releases are blocked"))
+		t.runAsCI(ctx, "", retire)
 		expectRetired(ctx)
-		ci.expectExactRole(ctx)
+
+		// The next spec needs the first two. This cluster has no HTTPRoutes, and no request shows the use of a finalizer.
+		t.ci.expectExactRole(ctx, "get horizontalpodautoscalers.autoscaling", "get poddisruptionbudgets.policy",
+			"get httproutes.gateway.networking.k8s.io", "update applications.application.mycompany.io/finalizers")
+	})
+
+	It("for Helm checks each child of an Application under the Role application-helm", func(ctx SpecContext) {
+		t := newHelmTeam(ctx, ownTemplate)
+		t.write("chart/templates/search.yaml", withAllChildren)
+		t.release(ctx, "services: []")
+		kubectlSucceedsHere(ctx, "patch", "pdb/search", "--patch=spec: {maxUnavailable: 2}")
+		Expect(t.expectStop(ctx, "services: []", t.job())).To(ContainSubstring("a conflict would block"))
 	})
 
 	It("for kubectl ships a ConfigMap and retires a paused service under the Role application-config-and-retire", func(ctx SpecContext) {
