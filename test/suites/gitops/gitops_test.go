@@ -41,7 +41,7 @@ var states = []struct {
 	{name: "ready", spec: "{image: a, replicas: 1, deletionPolicy: Orphan}", synced: "Synced", argo: "Healthy", flux: status.CurrentStatus},
 	{name: "pending", spec: "{image: a, port: 80, expose: LoadBalancer}", synced: "Synced", argo: "Progressing", flux: status.CurrentStatus},
 	{name: "unreachable", spec: "{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: other}}}}", synced: "Synced", argo: "Degraded", flux: status.CurrentStatus},
-	{name: "conflicting", spec: "{image: a, replicas: 1}", synced: "FieldConflict", argo: "Degraded", flux: status.FailedStatus},
+	{name: "conflicting", spec: "{image: a, replicas: 3}", synced: "FieldConflict", argo: "Degraded", flux: status.FailedStatus},
 	{name: "invalid", spec: "{image: a, deployment: {spec: {replica: 1}}}", synced: "Invalid", argo: "Degraded", flux: status.FailedStatus},
 	{name: "paused", spec: "{image: a, replicas: 1, paused: true}", synced: "Paused", argo: "Suspended", flux: status.InProgressStatus},
 }

@@ -63,21 +63,21 @@ func (m *chartMove) rollBackBadRelease() {
 	m.run(m.release)
 }
 
-// rollBackAfterScaling follows the page on rollbacks after somebody has scaled an object, and then keeps the count.
+// rollBackAfterScaling follows the page on rollbacks after somebody has scaled an object down, and then keeps the count.
 func rollBackAfterScaling(j *journey, object string) {
 	m := newChartMove(j, "staging.yaml")
 	m.move()
 	commands := m.commitBadRelease()
-	m.kubectl("scale", object, "--replicas=3")
-	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:bad"}, 3)))
+	m.kubectl("scale", object, "--replicas=1")
+	m.Eventually(m.inPods).WithArguments("image").Should(ConsistOf("shop:bad"))
 
 	for _, command := range commands {
 		output, _ := m.try(strings.Replace(command.Script, "--timeout=10m", "--timeout=2s", 1))
 		m.Expect(output).NotTo(ContainSubstring("condition met"), "the wait should not pass on the bad pods")
 	}
-	m.setValue("replicaCount", "3")
+	m.setValue("replicaCount", "1")
 	m.run(m.release)
-	m.Eventually(m.inPods).WithArguments("image").Should(Equal(slices.Repeat([]string{"shop:1"}, 3)))
+	m.Eventually(m.inPods).WithArguments("image").Should(ConsistOf("shop:1"))
 	m.releaseTag("2")
 }
 
@@ -116,11 +116,11 @@ func keepHashedConfigMap(j *journey) {
 	}
 
 	j.t.Log("releasing new settings during a conflict")
-	m.kubectl("scale", "deployment/web", "--replicas=3")
+	m.kubectl("scale", "deployment/web", "--replicas=1")
 	m.setValue("settings", "{region: south}")
 	m.refuses(m.release, "owns replicas")
 	m.Expect(regionOfPods()).To(Equal("north"))
-	m.setValue("replicaCount", "3")
+	m.setValue("replicaCount", "1")
 	m.run(m.release)
 	m.Expect(regionOfPods()).To(Equal("south"))
 

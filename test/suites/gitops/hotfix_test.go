@@ -20,11 +20,21 @@ type hotfixedField struct {
 	inSpec, hotfix string
 	// others are the remaining fields of the spec, and path is the field's JSONPath in the Deployment.
 	others, path string
+	// isCount is set for the replica count.
+	isCount bool
+}
+
+// number returns the number that stands for a value. A count falls from 4, because added pods would block no release.
+func (f hotfixedField) number(value int) int {
+	if f.isCount {
+		return 5 - value
+	}
+	return value
 }
 
 var hotfixedFields = []hotfixedField{
 	{
-		command: "scale", hotfix: "scale deployment/web --replicas=%d",
+		command: "scale", hotfix: "scale deployment/web --replicas=%d", isCount: true,
 		inSpec: `"replicas": %d`, others: "image: shop", path: "{.spec.replicas}",
 	},
 	{
@@ -107,18 +117,19 @@ func startHotfixStory(j *journey, by tool, field hotfixedField) *hotfixStory {
 
 func (s *hotfixStory) file(value int, further string) string {
 	return fmt.Sprintf("apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata: {name: web}\nspec: {%s, %s, %s}\n",
-		fmt.Sprintf(s.field.inSpec, value), s.field.others, further)
+		fmt.Sprintf(s.field.inSpec, s.field.number(value)), s.field.others, further)
 }
 
 func (s *hotfixStory) setLive(value int) {
 	s.t.Helper()
-	s.kubectl(strings.Fields(fmt.Sprintf(s.field.hotfix, value))...)
+	s.kubectl(strings.Fields(fmt.Sprintf(s.field.hotfix, s.field.number(value)))...)
 }
 
 // copyInCluster puts the hotfix into the Application, but not into its file.
 func (s *hotfixStory) copyInCluster() {
 	s.t.Helper()
-	s.kubectl("patch", "appl/web", "--field-manager=kubectl-edit", "--type=merge", `--patch={"spec": {`+fmt.Sprintf(s.field.inSpec, 2)+"}}")
+	field := fmt.Sprintf(s.field.inSpec, s.field.number(2))
+	s.kubectl("patch", "appl/web", "--field-manager=kubectl-edit", "--type=merge", `--patch={"spec": {`+field+"}}")
 	s.expect("Synced", 2)
 	s.Expect(s.message()).To(ContainSubstring(sharedWarning))
 }
@@ -141,7 +152,7 @@ func (s *hotfixStory) expect(synced string, value int) {
 		g.Expect(app.Object["status"]).To(HaveKeyWithValue("observedGeneration", app.GetGeneration()))
 		g.Expect(reason(app, "Synced")).To(Equal(synced))
 	}).Should(Succeed())
-	s.Expect(s.kubectl("get", "deployment/web", "--output=jsonpath="+s.field.path)).To(HaveSuffix(fmt.Sprint(value)))
+	s.Expect(s.kubectl("get", "deployment/web", "--output=jsonpath="+s.field.path)).To(HaveSuffix(fmt.Sprint(s.field.number(value))))
 }
 
 // failingHook makes a Helm upgrade fail after it has applied the Application, and after the operator has seen it.
@@ -159,13 +170,14 @@ func keepHotfixThroughHelmRollback(j *journey) {
 	s.expect("Synced", 1)
 	s.setLive(2)
 	s.expect("FieldConflict", 2)
-	j.Expect(s.message()).To(And(ContainSubstring("take web --shared"), Not(ContainSubstring("Absorb"))))
+	const helmsRemedy = "so that a Helm rollback keeps them"
+	j.Expect(s.message()).To(And(ContainSubstring(helmsRemedy), Not(ContainSubstring("Absorb"))))
 
 	j.t.Log("predicting the output of helm template, which lacks the release's annotation")
 	rendered := filepath.Join(j.t.TempDir(), "rendered.yaml")
 	j.Expect(os.WriteFile(rendered, []byte(s.file(3, "")), 0o600)).To(Succeed())
 	predicted, _, _ := j.try("conflicts", "--filename="+rendered, "--field-manager=helm")
-	j.Expect(predicted).To(ContainSubstring("take web --shared"))
+	j.Expect(strings.Join(strings.Fields(predicted), " ")).To(ContainSubstring(helmsRemedy))
 
 	j.t.Log("keeping the hotfix in a release that fails")
 	failed := make(chan error, 1)
@@ -181,6 +193,6 @@ func keepHotfixThroughHelmRollback(j *journey) {
 
 	j.t.Log("releasing the kept value alone, and then the next release")
 	s.deployAndExpect(2, "Synced", 2)
-	j.run("take", "web", "--shared", "--yes")
-	s.deployAndExpect(3, "Synced", 3)
+	j.upgrade(s.file(3, j.printedField()))
+	s.expect("Synced", 3)
 }

@@ -17,11 +17,11 @@ func manualUpgrade() string {
 	return strings.TrimSpace(blocksOf(helmPage, "## Release")[0].Commands[0].Script) + " -n shop"
 }
 
-// sharedLine follows the first step of "Upgrade with replacesHotfix", and returns the printed line. The suite gitops runs the second step
-// on a moved chart.
+// sharedLine returns the field replacesHotfix from the message on shared fields. The suite gitops runs the commands of
+// "Upgrade with replacesHotfix" on a moved chart.
 func sharedLine(ctx context.Context) string {
 	GinkgoHelper()
-	expectShownOutput(ctx, ".", withPrintedLine(ctx, blocksOf(helmPage, "## Upgrade with replacesHotfix"))[0].Commands[0])
+	Eventually(ctx, syncedMessage).Should(ContainSubstring("To change or remove them, set replacesHotfix"))
 	return printedLine(ctx, "")
 }
 
@@ -123,7 +123,7 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 			printed := oneLine(succeeds(ctx, "keep", "web", "--all", "--yes"))
 			Expect(printed).To(And(ContainSubstring(remedy), Not(ContainSubstring("any release can undo"))))
 			Expect(strings.Contains(printed, "replacesHotfix")).NotTo(Equal(strings.Contains(printed, takeShared)), "keep should print one way")
-			Eventually(ctx, syncedMessage).Should(MatchRegexp(`If no Helm upgrade with their live values has passed yet, run one first\..*` + remedy))
+			Eventually(ctx, syncedMessage).Should(MatchRegexp(`[Uu]pgrade (with|had) their live values.*` + remedy))
 			h.run(ctx, kept, manualUpgrade())
 
 			By("rolling back to the revision without the hotfix")
@@ -184,7 +184,7 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 		})
 	})
 
-	DescribeTable("releases without the line once a kept hotfix has ended", func(ctx SpecContext, end func(context.Context)) {
+	DescribeTable("releases without replacesHotfix once a kept hotfix has ended", func(ctx SpecContext, end func(context.Context)) {
 		upgrade := manualUpgrade() + " --rollback-on-failure"
 		h := copyChart(ctx, sampleChart)
 		values := func(image string) string { return "applicationName: web, application: {image: '" + image + "'}" }
@@ -192,11 +192,11 @@ var _ = Describe("The manual's release with Helm", withControllers, func() {
 		kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=shop:1.0.1")
 		namesLine := And(ContainSubstring(printedLine(ctx, "")), Not(ContainSubstring("Absorb")))
 		namesTake := And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("Absorb")))
-		Expect(syncedMessage(ctx)).To(And(namesLine, namesTake))
+		Expect(syncedMessage(ctx)).To(And(namesLine, Not(namesTake)))
 		h.run(ctx, values("shop:1.0.1"), upgrade)
 
 		By("changing the field of the kept hotfix")
-		Expect(h.try(ctx, values("shop:1.1"), upgrade).stderr).To(And(ContainSubstring("has been rolled back"), namesLine, namesTake))
+		Expect(h.try(ctx, values("shop:1.1"), upgrade).stderr).To(And(ContainSubstring("has been rolled back"), namesLine))
 		Eventually(ctx, synced).Should(BeEquivalentTo("True"))
 		Expect(syncedMessage(ctx)).To(namesLine)
 		Expect(nextCommand(ctx)).To(namesTake)

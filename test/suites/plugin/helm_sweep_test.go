@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -36,7 +37,9 @@ var sweptTools = []sweptTool{
 
 // sweptFile has the values of a release. Each is a number: 1 at first, 2 in the hotfix, and 3 in the next release.
 type sweptFile struct {
-	image, variable, count int
+	image, variable int
+	// count is the number of pods beyond the first, which leaves room for a scale down.
+	count int
 	// argument changes in each unrelated release.
 	argument string
 	line     string
@@ -50,7 +53,7 @@ type keptField struct {
 
 var (
 	hotfixOfCount = keptField{
-		name: "a count", command: "scale deployment/web deployment/plain --replicas=2", path: "{.spec.replicas}",
+		name: "a count", command: "scale deployment/web deployment/plain --replicas=3", path: "{.spec.replicas}",
 		set: func(f *sweptFile, value int) { f.count = value },
 	}
 	keptFields = []keptField{
@@ -103,7 +106,7 @@ func sweptCases() (cases []sweptCase) {
 // deployApplication deploys the file as the Application web, and waits for the operator.
 func (c *sweptCase) deployApplication(ctx context.Context, h helmRelease, f sweptFile) result {
 	values := fmt.Sprintf(`object: {apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web},
- spec: {%s replicas: %d, %s, %s}}`, c.tool.policy, f.count, f.container(), f.line)
+ spec: {%s replicas: %d, %s, %s}}`, c.tool.policy, f.count+1, f.container(), f.line)
 	r := h.try(ctx, values, strings.Replace(c.tool.command, "NAME", "web", 1))
 	namedApp("web").awaitObserved(ctx)
 	return r
@@ -111,7 +114,7 @@ func (c *sweptCase) deployApplication(ctx context.Context, h helmRelease, f swep
 
 func (c *sweptCase) deployPlain(ctx context.Context, h helmRelease, f sweptFile) result {
 	values := fmt.Sprintf(`object: {apiVersion: apps/v1, kind: Deployment, metadata: {name: plain}, spec: {replicas: %d,
- selector: {matchLabels: {app: plain}}, template: {metadata: {labels: {app: plain}}, spec: {containers: [{name: app, %s}]}}}}`, f.count, f.container())
+ selector: {matchLabels: {app: plain}}, template: {metadata: {labels: {app: plain}}, spec: {containers: [{name: app, %s}]}}}}`, f.count+1, f.container())
 	return h.try(ctx, values, strings.NewReplacer("NAME", "plain", " --wait", "").Replace(c.tool.command))
 }
 
@@ -129,7 +132,13 @@ func (c *sweptCase) release(ctx context.Context, h helmRelease, f sweptFile) {
 
 // live returns the hotfixed value of a Deployment.
 func (c *sweptCase) live(ctx context.Context, name string) string {
-	return strings.TrimPrefix(kubectl(ctx, "", "get", "deployment/"+name, "--namespace="+namespace, "--output=jsonpath="+c.hotfix.path).stdout, "shop:")
+	value := kubectl(ctx, "", "get", "deployment/"+name, "--namespace="+namespace, "--output=jsonpath="+c.hotfix.path).stdout
+	if c.hotfix.name != hotfixOfCount.name {
+		return strings.TrimPrefix(value, "shop:")
+	}
+	pods, err := strconv.Atoi(value)
+	Expect(err).NotTo(HaveOccurred())
+	return strconv.Itoa(pods - 1)
 }
 
 // chartOfOneObject returns a chart that renders the value "object".
@@ -157,6 +166,10 @@ func (c *sweptCase) play(ctx SpecContext) {
 	}
 
 	By("making the hotfix, and running the command")
+	if c.hotfix.name == hotfixOfCount.name { // added pods block releases only after a scale down
+		kubectlSucceedsHere(ctx, "scale", "deployment/web", "--replicas=1")
+		awaitConflicts(ctx)
+	}
 	kubectlSucceedsHere(ctx, strings.Fields(c.hotfix.command)...)
 	awaitConflicts(ctx)
 	printed := pluginWithInput(ctx, c.command.replies, strings.Fields(c.command.arguments)...)
