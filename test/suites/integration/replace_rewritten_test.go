@@ -29,7 +29,9 @@ func roundRequests(ctx context.Context) {
 }
 
 var _ = Describe("If a policy rewrites the value of a hotfix, the message says so, and two releases follow", func() {
-	mentionPolicy := HaveField("Status.Message", ContainSubstring("a webhook or policy may have rewritten it: then copy the exact value"))
+	mentionPolicy := func() OmegaMatcher {
+		return HaveField("Status.Message", ContainSubstring("a webhook or policy may have rewritten it: then copy the exact value"))
+	}
 	beHandled := func(ctx context.Context) OmegaMatcher {
 		return HaveField("Status.ObservedGeneration", mustGet(ctx, application).Generation)
 	}
@@ -55,7 +57,7 @@ var _ = Describe("If a policy rewrites the value of a hotfix, the message says s
 			kubectl(ctx, "set", "image", "deployment/web", "app="+image)
 		}
 		write(ctx, specWith(image))
-		Eventually(ctx, application).Should(And(beHandled(ctx), mentionPolicy))
+		Eventually(ctx, application).Should(And(beHandled(ctx), mentionPolicy()))
 
 		running := mustGet(ctx, deployment).Spec.Template
 		if setsTime {
@@ -84,7 +86,7 @@ var _ = Describe("If a policy rewrites the value of a hotfix, the message says s
 		expectNoConflict(ctx, specWith("500m"))
 		kubectl(ctx, "set", "resources", "deployment/web", "--requests=cpu=1500m")
 		write(ctx, specWith("1500m"))
-		Eventually(ctx, application).Should(And(beHandled(ctx), mentionPolicy))
+		Eventually(ctx, application).Should(And(beHandled(ctx), mentionPolicy()))
 
 		expectNoConflict(ctx, specWith(liveRequest()))
 		for _, next := range []string{"3", "4"} {

@@ -30,6 +30,8 @@ func applying(ctx context.Context, fields ...string) func(image string) {
 
 func statusMessage(ctx context.Context) string { return theApplication(ctx).Status.Message }
 
+var printedTakeShared = regexp.MustCompile(`kubectl application take web --shared --namespace=[a-z0-9-]+`)
+
 var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 	It("keeps an untried variable from the image of a hotfix that the gate tells the user to keep", func(ctx SpecContext) {
 		job := newGatedJob(ctx, goodImage)
@@ -135,7 +137,6 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 			h.run(ctx, "applicationName: web, application: "+specOf(fields...), "helm upgrade --install"+helmArguments+" --server-side=true")
 			Eventually(ctx, syncedReason).ShouldNot(BeEmpty())
 		}
-		takeShared := regexp.MustCompile(`kubectl application take web --shared --namespace=[a-z0-9-]+`)
 
 		It("unblocks the next change of a count that was lowered beside a hotfix of the pods", func(ctx SpecContext) {
 			upgrade(ctx, goodImage, "replicas: 2")
@@ -146,8 +147,8 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 
 			upgrade(ctx, "image: 'a:hot'", "replicas: 1")
 			expectPods(ctx, isSynced, "a:hot")
-			Expect(advice).To(MatchRegexp(takeShared.String()))
-			Expect(paste(ctx, takeShared.FindString(advice)).code).To(BeZero())
+			Expect(advice).To(MatchRegexp(printedTakeShared.String()))
+			Expect(paste(ctx, printedTakeShared.FindString(advice)).code).To(BeZero())
 			expectTwoReleases(ctx, "", func(image string) { upgrade(ctx, image, "replicas: 2") })
 		})
 
@@ -180,7 +181,7 @@ var _ = Describe("The advice beside replacesHotfix", withControllers, func() {
 				values = goodImage
 				upgrade(ctx, values)
 			}
-			Expect(paste(ctx, takeShared.FindString(steps)).code).To(BeZero(), steps)
+			Expect(paste(ctx, printedTakeShared.FindString(steps)).code).To(BeZero(), steps)
 			h.run(ctx, "applicationName: web, application: "+specOf(values), "helm upgrade"+helmArguments+" --server-side=true --force-conflicts")
 			expectPods(ctx, isSynced, "a:1")
 			expectTwoReleases(ctx, "", func(image string) { upgrade(ctx, image) })
