@@ -9,7 +9,7 @@ import (
 var (
 	shellBlock    = regexp.MustCompile("(?s)```sh\n(.*?)```")
 	destructive   = regexp.MustCompile(`kubectl (delete|replace)|helm (uninstall|rollback)|--prune|--force|--replicas=0|"op": "remove"|\brm `)
-	continuedLine = regexp.MustCompile(`(&&|[|\\,\[]|; then)\n`)
+	continuedLine = regexp.MustCompile(`(&&|[|\\,\[(]|; then)\n`)
 	wholeOverlay  = regexp.MustCompile(`kubectl delete [^&|\n]*-k (\.|operators/|deploy/(default|crd|manager))`)
 )
 
