@@ -166,6 +166,11 @@ func (j *tracedJourney) checkTraces(ctx context.Context, g Gomega) {
 		if name == "NEW_CHECKOUT" && strings.Contains(app.Status.Message, "has gone back to earlier pods") {
 			continue // the message names the undo as a whole, and not each field that the release has added
 		}
+		hasAddedPods := app.Status.SyncedReplicas > 0 && *deployment.Spec.Replicas > *app.Spec.Replicas
+		if name == "replicas" && hasAddedPods && meta.IsStatusConditionFalse(app.Status.Conditions, v1alpha1.ConditionSynced) {
+			g.Expect(app.Status.Conflicts).To(ContainElement(HaveField("Field", ".spec.replicas")), "the added pods stay, and are not listed")
+			continue // the message is about the other problem, whose remedy leaves the count alone
+		}
 		g.Expect(app.Status.Message).To(ContainSubstring(name), "%s stays, and is not named", name)
 		if name == "replicas" || name == "image" {
 			g.Expect(app.Status.Message).To(MatchRegexp("(is|with image) %s ", value), "the message should show the live %s", name)
