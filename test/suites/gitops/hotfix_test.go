@@ -170,14 +170,13 @@ func keepHotfixThroughHelmRollback(j *journey) {
 	s.expect("Synced", 1)
 	s.setLive(2)
 	s.expect("FieldConflict", 2)
-	const helmsRemedy = "so that a Helm rollback keeps them"
-	j.Expect(s.message()).To(And(ContainSubstring(helmsRemedy), Not(ContainSubstring("Absorb"))))
+	j.Expect(s.message()).To(And(ContainSubstring("so that a Helm rollback keeps them"), Not(ContainSubstring("Absorb"))))
 
 	j.t.Log("predicting the output of helm template, which lacks the release's annotation")
 	rendered := filepath.Join(j.t.TempDir(), "rendered.yaml")
 	j.Expect(os.WriteFile(rendered, []byte(s.file(3, "")), 0o600)).To(Succeed())
 	predicted, _, _ := j.try("conflicts", "--filename="+rendered, "--field-manager=helm")
-	j.Expect(strings.Join(strings.Fields(predicted), " ")).To(ContainSubstring(helmsRemedy))
+	j.Expect(predicted).To(ContainSubstring("take web --shared"))
 
 	j.t.Log("keeping the hotfix in a release that fails")
 	failed := make(chan error, 1)
