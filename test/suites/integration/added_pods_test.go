@@ -13,13 +13,14 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
+var countOfKubectl = onDeployment(replicasField, "kubectl", byUpdate, "scale")
+
 // In these specs, the file starts with version 1 and two replicas.
 var _ = Describe("Pods that a person has added", func() {
-	byKubectl := onDeployment(replicasField, "kubectl", byUpdate, "scale")
 	beScaledUp := func() types.GomegaMatcher {
 		return And(
 			haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded, ContainSubstring("Deployment web is scaled up")),
-			HaveField("Status.Conflicts", ConsistOf(byKubectl)),
+			HaveField("Status.Conflicts", ConsistOf(countOfKubectl)),
 			notBeStalled())
 	}
 	// scaleTo waits for the operator, so that it sees each count.
@@ -87,7 +88,7 @@ var _ = Describe("Pods that a person has added", func() {
 		for _, count := range []int{3, 1, 0} {
 			By(fmt.Sprint("releasing with replicas: ", count))
 			write(ctx, released(2, count, ""))
-			Eventually(ctx, application).Should(haveConflicts(byKubectl))
+			Eventually(ctx, application).Should(haveConflicts(countOfKubectl))
 			expectPods(ctx, 4, 1)
 		}
 		expectRelease(ctx, 2, 4)
@@ -144,7 +145,7 @@ var _ = Describe("Pods that a person has added", func() {
 	It("start no release that is stored behind a lower count, and block until the counts have been equal", func(ctx SpecContext) {
 		expectStillBlocked := func(count int) {
 			GinkgoHelper()
-			Eventually(ctx, application).Should(And(haveConflicts(byKubectl), HaveField("Status.Message", ContainSubstring("which is %d ", count))))
+			Eventually(ctx, application).Should(And(haveConflicts(countOfKubectl), HaveField("Status.Message", ContainSubstring("which is %d ", count))))
 			expectPods(ctx, count, 1)
 		}
 		given(ctx, released(1, 2, ""))
@@ -173,7 +174,7 @@ var _ = Describe("Pods that a person has added", func() {
 		scaleTo(ctx, 1)
 		scaleTo(ctx, 4)
 		write(ctx, released(2, 2, ""))
-		Eventually(ctx, application).Should(haveConflicts(byKubectl))
+		Eventually(ctx, application).Should(haveConflicts(countOfKubectl))
 		expectPods(ctx, 4, 1)
 
 		given(ctx, released(2, 4, ""))
@@ -203,7 +204,7 @@ var _ = Describe("Pods that a person has added", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))
 		write(ctx, released(2, 2, "paused: true"))
 		Eventually(ctx, application).Should(And(
-			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused), HaveField("Status.Conflicts", ConsistOf(byKubectl))))
+			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused), HaveField("Status.Conflicts", ConsistOf(countOfKubectl))))
 		expectPods(ctx, 4, 1)
 
 		By("resuming")
@@ -214,7 +215,7 @@ var _ = Describe("Pods that a person has added", func() {
 		const probed = "livenessProbe: {httpGet: {port: 8080}}"
 		givenFourPods(ctx, probed)
 		removingProbe(ctx)
-		Eventually(ctx, application).Should(And(haveConflicts(byKubectl), HaveField("Status.Message",
+		Eventually(ctx, application).Should(And(haveConflicts(countOfKubectl), HaveField("Status.Message",
 			And(ContainSubstring("A repair waits for the next release of the pods"), Not(ContainSubstring("Releases are blocked"))))))
 		expectQuietRestart(ctx)
 		Expect(podSpec(ctx).Containers[0].LivenessProbe).To(BeNil())

@@ -27,12 +27,15 @@ func screensOnAddedPods(ctx context.Context, spec string) map[string]string {
 	return screens
 }
 
+var (
+	namesAddedPods     = MatchRegexp(`scaled up|added pods`)
+	claimsBlock        = MatchRegexp(`(is|are) blocked|would block|block its updates|gets no updates`)
+	saysHowToKeepOrEnd = And(ContainSubstring("To keep them for good"), ContainSubstring("kubectl scale deployment/web --replicas=2"))
+)
+
 var _ = Describe("A forgotten scale", withControllers, func() {
 	const probe = "livenessProbe: {tcpSocket: {port: 1}}"
-	running := specOf(goodImage, usualCount, probe)
-	namesAddedPods := MatchRegexp(`scaled up|added pods`)
-	claimsBlock := MatchRegexp(`(is|are) blocked|would block|block its updates|gets no updates`)
-	saysHowToKeepOrEnd := And(ContainSubstring("To keep them for good"), ContainSubstring("kubectl scale deployment/web --replicas=2"))
+	const running = "{" + goodImage + ", " + usualCount + ", " + probe + "}"
 
 	BeforeEach(func(ctx SpecContext) {
 		releaseWorkingRevision(ctx, running)

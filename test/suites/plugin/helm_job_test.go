@@ -76,7 +76,8 @@ var _ = Describe("The manual's Helm job", withControllers, func() {
 			t.write("rendered.yaml", c.rendered)
 			t.write("job.sh", t.ci.as(fmt.Sprintf(brokenHelm, c.code)+c.prelude+t.job()))
 			r := t.try(ctx, "", fmt.Sprintf("TMPDIR='%s' %s job.sh", temporary, shell))
-			Expect(r.code == 0).To(Equal(c.passes), "%s: the exit code is %d", c.name, r.code)
+			hasPassed := r.code == 0
+			Expect(hasPassed).To(Equal(c.passes), "%s: the exit code is %d", c.name, r.code)
 			Expect(strings.Contains(r.stdout, "reached the upgrade")).To(Equal(c.passes), c.name)
 			Expect(os.ReadDir(temporary)).To(BeEmpty(), c.name)
 		}
