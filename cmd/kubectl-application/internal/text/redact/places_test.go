@@ -27,7 +27,7 @@ import (
 
 const beforeQuery, query = "/the-path?", "the-query"
 
-// decisions lists the fields of each Go type by what redaction leaves of their text.
+// decisions lists the fields of each Go type by the part of their text that redaction leaves.
 type decisions map[string]map[string][]string
 
 func (d decisions) of(p place) string {
